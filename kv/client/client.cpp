@@ -2,6 +2,7 @@
 #include "kv/client/client.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "kv/client/connections.hpp"
 #include "kv/store/transaction_requests.hpp"
@@ -109,7 +110,7 @@ void Client::send() {
     scratch_.clear();
     encode(command, scratch_);
     sim::MessageLabel label;
-    label.kind = static_cast<std::uint8_t>(raft::MessageKind::request);
+    label.kind = std::to_underlying(raft::MessageKind::request);
     label.term = task.op.value;
     label.index = attempts_;
     label.op = task.op;

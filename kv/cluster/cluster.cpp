@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "kv/client/connections.hpp"
 #include "kv/cluster/forced_cluster.hpp"
@@ -19,12 +20,12 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     for (int kind = 0; kind < raft::message_kind_count; ++kind)
         world.message_kinds.emplace_back(raft::name_of(static_cast<raft::MessageKind>(kind)));
     // Rot elsewhere would make a server forget a promise unnoticed. No Raft survives that.
-    world.rot_targets[DiskRots::Area::log] = {static_cast<std::uint8_t>(raft::FileId::log),
+    world.rot_targets[DiskRots::Area::log] = {std::to_underlying(raft::FileId::log),
                                               raft::LogFile::protected_offsets};
     world.rot_targets[DiskRots::Area::meta] = {
-        static_cast<std::uint8_t>(raft::FileId::meta),
+        std::to_underlying(raft::FileId::meta),
         [](ByteView file, std::uint64_t) { return raft::MetaFile::protected_offsets(file); }};
-    world.rot_targets[DiskRots::Area::snapshot] = {static_cast<std::uint8_t>(raft::FileId::log),
+    world.rot_targets[DiskRots::Area::snapshot] = {std::to_underlying(raft::FileId::log),
                                                    raft::LogFile::snapshot_offsets};
     return world;
 }
@@ -301,8 +302,8 @@ void Cluster::on_observed(const raft::SequenceItem& item) {
 void Cluster::on_notice(const raft::Notice& notice) {
     constexpr int most_of_a_kind = 5;
     const auto is_alike = [&](const raft::Notice& each) { return each.kind == notice.kind; };
-    if (std::count_if(notices_.begin(), notices_.end(), is_alike) < most_of_a_kind &&
-        std::count(notices_.begin(), notices_.end(), notice) == 0)
+    if (std::ranges::count_if(notices_, is_alike) < most_of_a_kind &&
+        !std::ranges::contains(notices_, notice))
         notices_.push_back(notice);
 }
 
@@ -362,7 +363,7 @@ void Cluster::on_result(NodeId client, const Task& task, const OperationResult& 
 
 std::optional<NodeId> Cluster::leader(NodeSet among) const {
     std::optional<NodeId> latest;
-    for (const NodeId id : among& servers_& leaders_)
+    for (const NodeId id : among & servers_ & leaders_)
         if (!latest.has_value() || view(id).term > view(*latest).term) latest = id;
     // A server whose log we can't see may report no terms. If n1 is cut off but still believes that
     // it leads, and n2 was elected later, the result must be n2.
@@ -375,14 +376,14 @@ std::optional<NodeId> Cluster::leader(NodeSet among) const {
 
 bool Cluster::log_holds(NodeId node, std::string_view value) const {
     const std::vector<raft::EntryId>& entries = operations_.entries_writing(value);
-    return std::any_of(entries.begin(), entries.end(), [this, node](raft::EntryId entry) {
+    return std::ranges::any_of(entries, [this, node](raft::EntryId entry) {
         return view(node).term_at(entry.index) == entry.term;
     });
 }
 
 bool Cluster::has_committed(NodeId node, std::string_view value) const {
     const std::vector<raft::EntryId>& entries = operations_.entries_writing(value);
-    return std::any_of(entries.begin(), entries.end(), [this, node](raft::EntryId entry) {
+    return std::ranges::any_of(entries, [this, node](raft::EntryId entry) {
         return entry.index <= view(node).committed && view(node).term_at(entry.index) == entry.term;
     });
 }

@@ -39,9 +39,7 @@ bool Workload::is_over() const {
 
 bool Workload::is_done() const {
     if (!is_over()) return false;
-    for (const Worker& worker : workers_)
-        if (worker.is_waiting) return false;
-    return true;
+    return std::ranges::none_of(workers_, &Worker::is_waiting);
 }
 
 void Workload::think(Worker& worker) {

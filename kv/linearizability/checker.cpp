@@ -147,7 +147,7 @@ Verdict check(const History& history, std::span<const OperationId> witness,
     Verdict verdict;
     verdict.judgement = Judgement::ok;
     verdict.path = Path::witness;
-    verdict.order.assign(witness.begin(), witness.end());
+    verdict.order.assign_range(witness);
     return verdict;
 }
 

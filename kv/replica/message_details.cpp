@@ -2,6 +2,7 @@
 #include "kv/replica/message_details.hpp"
 
 #include <array>
+#include <utility>
 
 #include "kv/store/trace_schema.hpp"
 
@@ -21,8 +22,7 @@ void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::Det
 
 MessageOutcome outcome_of(ReplyStatus status) {
     using enum MessageOutcome;
-    return std::array{
-        done, refused, busy, opened, expired, unknown}[static_cast<std::size_t>(status)];
+    return std::array{done, refused, busy, opened, expired, unknown}[std::to_underlying(status)];
 }
 
 }  // namespace

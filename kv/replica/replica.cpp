@@ -14,7 +14,7 @@ using raft::Promise;
 
 namespace {
 
-constexpr auto log_file = static_cast<std::uint8_t>(raft::FileId::log);
+constexpr auto log_file = std::to_underlying(raft::FileId::log);
 
 }  // namespace
 
@@ -40,7 +40,7 @@ void Replica::start() {
     image.sector = settings_.sector;
     consensus_->start(machine_.now(), image, effects_);
     if (const ByteView bytes = effects_.view(effects_.rare().farewell); !bytes.empty())
-        machine_.set_farewell(static_cast<std::uint8_t>(raft::MessageKind::other), bytes);
+        machine_.set_farewell(std::to_underlying(raft::MessageKind::other), bytes);
     if (effects_.log_end) machine_.truncate(log_file, *effects_.log_end);
     execute_effects();
 }
@@ -135,12 +135,12 @@ void Replica::execute_portion() {
 
 void Replica::write_files() {
     for (const raft::FileWrite& write : effects_.writes) {
-        const sim::WriteResult result = machine_.write(static_cast<std::uint8_t>(write.file),
-                                                       write.offset, effects_.view(write.bytes));
+        const sim::WriteResult result = machine_.write(std::to_underlying(write.file), write.offset,
+                                                       effects_.view(write.bytes));
         if (result == sim::WriteResult::failed) write_failed(write);
     }
     for (const raft::FileSync& sync : effects_.syncs)
-        machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
+        machine_.sync(std::to_underlying(sync.file), sync.token.value);
     for (const FileChange& change : effects_.rare().file_changes) machine_.change_file(change);
     if (effects_.log_begin > 0) machine_.discard(log_file, effects_.log_begin);
 }
@@ -161,7 +161,7 @@ void Replica::write_files() {
     if (!effects_.rare().survives_disk_errors) return machine_.halt();
     write_error_ = machine_.is_disk_full() ? WriteError::disk_full : WriteError::io;
     machine_.record({.kind = sim::Kind::file_error,
-                     .label = static_cast<std::uint8_t>(FileChange::Kind::write),
+                     .label = std::to_underlying(FileChange::Kind::write),
                      .a = write.offset,
                      .b = effects_.view(write.bytes).size()},
                     write.file == raft::FileId::meta ? "meta" : "log");
@@ -248,7 +248,7 @@ void Replica::transmit() {
                                                            ByteView bytes) {
     if (machine_.is_dying()) return;
     sim::MessageLabel label;
-    label.kind = static_cast<std::uint8_t>(message.kind);
+    label.kind = std::to_underlying(message.kind);
     label.term = message.term.value;
     label.index = message.index.value;
     if (message.stream.id != 0) label.stream = &message.stream;

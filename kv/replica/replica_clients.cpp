@@ -110,7 +110,7 @@ namespace {
 Effect effect_of(Store::Taken taken) {
     using enum Effect;
     static constexpr std::array by_taken = {executed, duplicate, outdated, opened, expired};
-    return by_taken[static_cast<std::size_t>(taken)];
+    return by_taken[std::to_underlying(taken)];
 }
 
 [[gnu::noinline]] void fail_on_other_command(NodeId server, const raft::Committed& applied) {
@@ -143,7 +143,7 @@ Effect effect_of(Store::Taken taken) {
     if (!unplaced_.empty()) place(*command, entry);
     const Store::Result& result = store_.apply(*command, entry.index.value, entry.term.value);
     seen.hash = store_.hash();
-    seen.detail = static_cast<std::uint8_t>(effect_of(result.taken));
+    seen.detail = std::to_underlying(effect_of(result.taken));
     listener_.on_observation(seen);
     listener_.on_applied(machine_.id(), entry, *command, result.taken);
     settle_pending(entry, &result);
@@ -190,7 +190,7 @@ void Replica::answer_with(const Store::Result& result, const Asker& asker) {
     const auto is_it = [&command](const Unplaced& one) {
         return one.asker.op == command.op && one.asker.attempt == command.attempt;
     };
-    const auto found = std::find_if(unplaced_.begin(), unplaced_.end(), is_it);
+    const auto found = std::ranges::find_if(unplaced_, is_it);
     if (found == unplaced_.end()) return;
     await(entry, found->asker);
     unplaced_.erase(found);
@@ -198,8 +198,7 @@ void Replica::answer_with(const Store::Result& result, const Asker& asker) {
 
 void Replica::refuse_unplaced() {
     for (const raft::Refused& refused : effects_.rare().refused) {
-        const auto found = std::find_if(unplaced_.begin(), unplaced_.end(),
-                                        [&](const Unplaced& one) { return one.id == refused.id; });
+        const auto found = std::ranges::find(unplaced_, refused.id, &Unplaced::id);
         if (found == unplaced_.end()) continue;
         const Asker asker = found->asker;
         unplaced_.erase(found);
@@ -211,9 +210,7 @@ void Replica::refuse_unplaced() {
 
 [[gnu::noinline]] void Replica::take_read_answers() {
     for (const raft::ReadAnswer& answer : effects_.reads) {
-        Reading* const reading =
-            std::lower_bound(readings_.begin(), readings_.end(), answer.id,
-                             [](const Reading& r, raft::ReadId id) { return r.id < id; });
+        Reading* const reading = std::ranges::lower_bound(readings_, answer.id, {}, &Reading::id);
         if (reading == readings_.end() || reading->id != answer.id || reading->is_answered)
             continue;
         reading->is_answered = true;
@@ -255,7 +252,7 @@ void Replica::refuse(const Asker& asker, NodeId leader, ReplyStatus status) {
     scratch_.clear();
     encode(reply, scratch_);
     sim::MessageLabel label;
-    label.kind = static_cast<std::uint8_t>(MessageKind::reply);
+    label.kind = std::to_underlying(MessageKind::reply);
     label.term = reply.op.value;
     label.index = reply.attempt;
     label.op = reply.op;
@@ -285,7 +282,7 @@ void Replica::pass_to_own_state(const Command& command) {
     constexpr std::uint32_t kinds[] = {WW_GET, WW_PUT, WW_DELETE, WW_APPEND, WW_CAS};
     const auto field = [](std::string_view text) { return ww_bytes{text.data(), text.size()}; };
     const Bytes request =
-        raft::guest::request_bytes({kinds[static_cast<int>(command.kind)], field(command.key),
+        raft::guest::request_bytes({kinds[std::to_underlying(command.kind)], field(command.key),
                                     field(command.argument), field(command.expected)});
     step(raft::Propose{request, id});
 }

@@ -1,6 +1,8 @@
 // The byte forms of commands and replies.
 #include "kv/store/command.hpp"
 
+#include <utility>
+
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::kv {
@@ -89,8 +91,8 @@ void encode(const Reply& reply, Bytes& out) {
     FixedWriter to = appending(fixed + text.size(), out);
     to.u64(reply.op.value);
     to.u32(reply.attempt);
-    to.u8(static_cast<std::uint8_t>(reply.status));
-    to.u8(static_cast<std::uint8_t>(reply.response.outcome));
+    to.u8(std::to_underlying(reply.status));
+    to.u8(std::to_underlying(reply.response.outcome));
     to.u64(reply.index);
     to.u64(reply.entry_term);
     to.u8(address(reply.leader));
@@ -111,8 +113,8 @@ std::optional<Reply> decode_reply(ByteView bytes) {
     const std::uint8_t has_value = reader.u8();
     const std::string_view value = as_text(reader.blob());
     if (!reader.ok() || !reader.at_end()) return std::nullopt;
-    if (status > static_cast<std::uint8_t>(ReplyStatus::unknown)) return std::nullopt;
-    if (outcome > static_cast<std::uint8_t>(Outcome::not_done)) return std::nullopt;
+    if (status > std::to_underlying(ReplyStatus::unknown)) return std::nullopt;
+    if (outcome > std::to_underlying(Outcome::not_done)) return std::nullopt;
     reply.status = static_cast<ReplyStatus>(status);
     reply.response.outcome = static_cast<Outcome>(outcome);
     if (reply.leader != nobody && !is_node(reply.leader)) return std::nullopt;

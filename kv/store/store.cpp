@@ -28,8 +28,7 @@ std::uint64_t session_word(NodeId client, std::uint64_t sequence, const Store::R
 Store::Session& Store::session_of(NodeId client) {
     const std::size_t guess = client.value - 65;
     if (guess < sessions_.size() && sessions_[guess].client == client) return sessions_[guess];
-    auto found = std::lower_bound(sessions_.begin(), sessions_.end(), client,
-                                  [](const Session& each, NodeId id) { return each.client < id; });
+    auto found = std::ranges::lower_bound(sessions_, client, {}, &Session::client);
     if (found == sessions_.end() || found->client != client) {
         found = sessions_.emplace(found);
         found->client = client;
@@ -63,8 +62,7 @@ const Store::Result& Store::apply(const Command& command, std::uint64_t index, s
 
 std::optional<Store::Result> Store::recall(NodeId client, std::uint64_t sequence,
                                            std::uint32_t session) const {
-    const auto known = std::find_if(sessions_.begin(), sessions_.end(),
-                                    [client](const Session& one) { return one.client == client; });
+    const auto known = std::ranges::find(sessions_, client, &Session::client);
     if (session != 0 && (known == sessions_.end() || known->id != session))
         return Result{Taken::expired, {}};
     if (known == sessions_.end() || known->sequence < sequence) return std::nullopt;
@@ -163,7 +161,7 @@ Bytes Store::snapshot() const {
         const Result& result = session.result;
         to.u32(session.client.value);
         for (const std::uint64_t word : {session.sequence, result.index, result.term}) to.u64(word);
-        to.u8(static_cast<std::uint8_t>(result.response.outcome));
+        to.u8(std::to_underlying(result.response.outcome));
         to.u8(result.response.value ? 1 : 0);
         if (result.response.value) to.blob(as_bytes(*result.response.value));
         if (session_expiry_ == 0) continue;

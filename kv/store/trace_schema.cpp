@@ -149,7 +149,7 @@ const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& 
     std::vector<const sim::TraceFinding*> found;
     for (const sim::TraceFinding& finding : trace.findings)
         if (finding.name == check) found.push_back(&finding);
-    std::stable_sort(found.begin(), found.end(), [](const auto* a, const auto* b) {
+    std::ranges::stable_sort(found, [](const auto* a, const auto* b) {
         return std::pair(a->event, a->gravity != "advice") <
                std::pair(b->event, b->gravity != "advice");
     });
@@ -196,7 +196,7 @@ sim::Schema trace_schema() {
           "conflict"}},
         {"check", {raft::check_names().begin(), raft::check_names().end()}},
     };
-    schema.labels.insert(schema.labels.end(), labels.begin(), labels.end());
+    schema.labels.append_range(labels);
     schema.fields = {"up",      "role",      "term",    "vote",  "leader",  "last",
                      "durable", "committed", "applied", "state", "deadline"};
     return schema;

@@ -113,9 +113,9 @@ class Execution {
 
     // Decides the conditions, and finds the failures that must prevent all effects.
     void plan(const Transaction& transaction, Answer& answer) {
-        answer.succeeded =
-            std::all_of(transaction.conditions.begin(), transaction.conditions.end(),
-                        [this](const Comparison& c) { return holds(c, keys_, budget_); });
+        answer.succeeded = std::ranges::all_of(transaction.conditions, [this](const Comparison& c) {
+            return holds(c, keys_, budget_);
+        });
         for (const Action& action : branch(transaction, answer)) {
             Answer& part = answer.parts.emplace_back();
             std::visit([&](const auto& what) { plan(what, part); }, action.what);
@@ -163,7 +163,7 @@ class Execution {
     static void sort(std::vector<const Entry*>& found, const Read& read) {
         const bool ascends = read.order == Read::Order::ascending;
         if (ascends && read.sort_by == Attribute::key) return;
-        std::stable_sort(found.begin(), found.end(), [&](const Entry* a, const Entry* b) {
+        std::ranges::stable_sort(found, [&](const Entry* a, const Entry* b) {
             if (!ascends) std::swap(a, b);
             return is_less(measure(*a, read.sort_by), measure(*b, read.sort_by));
         });

@@ -1,6 +1,8 @@
 // Encoding and decoding of messages.
 #include "raft/codec/codec.hpp"
 
+#include <utility>
+
 #include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"
 
@@ -68,7 +70,7 @@ Tag tag_of(const RequestVoteReply& m) {
 // Nor is it the seed, because similar seeds can give a single small word the same hash. One flipped
 // bit would then turn a granted pre-vote for term 1 into a TimeoutNow (Codec.RejectsAnotherTag).
 std::uint32_t checksum_of(Tag tag, ByteView fields) {
-    return checksum(fields) + static_cast<std::uint32_t>(tag);
+    return checksum(fields) + std::to_underlying(tag);
 }
 
 // Appends one message: makes room, takes the fields, and adds the checksum at the end.
@@ -82,7 +84,7 @@ class Envelope {
     ~Envelope() {
         FixedWriter head(begin_);
         head.u32(checksum_of(tag_, {begin_ + envelope_size, size_}));
-        head.u32(static_cast<std::uint32_t>(tag_));
+        head.u32(std::to_underlying(tag_));
     }
     Envelope(const Envelope&) = delete;
     Envelope& operator=(const Envelope&) = delete;

@@ -55,7 +55,7 @@ ByteView Log::gather(Index first, Index last, Bytes& room) const {
     room.clear();
     for (Index at = first; at <= last;) {
         const EntryBatch part = slice(at, count_from(at));
-        room.insert(room.end(), part.bytes.begin(), part.bytes.end());
+        room.append_range(part.bytes);
         at.value += part.count;
     }
     return room;

@@ -163,7 +163,7 @@ void Raft::note_entry(EntryId id, const Entry& entry) {
     Observation& appended = observe(ObservationKind::appended);
     appended.entry = id;
     appended.hash = log_.hash_at(id.index);
-    appended.detail = static_cast<std::uint8_t>(entry.kind);
+    appended.detail = std::to_underlying(entry.kind);
     if (entry.kind != EntryKind::configuration) return;
     configurations_.append({id, Configuration::read(entry.command).value_or(configuration())});
     use_latest_configuration();
@@ -308,7 +308,7 @@ const Progress* Raft::progress(NodeId follower) const {
 [[gnu::noinline]] void Raft::drop(NodeId from, DropReason reason) {
     Observation& dropped = observe(ObservationKind::dropped);
     dropped.peer = from;
-    dropped.detail = static_cast<std::uint8_t>(reason);
+    dropped.detail = std::to_underlying(reason);
 }
 
 }  // namespace whitewater::raft

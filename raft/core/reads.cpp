@@ -130,7 +130,7 @@ void Raft::handle_read_index_request(NodeId from, const ReadIndex& m) {
 // An answer also holds for the reads that arrived earlier, whose own messages may be lost.
 void Raft::handle_read_index_reply(const ReadIndexReply& m) {
     update_term(m.term);
-    const auto last = std::find(forwarded_.begin(), forwarded_.end(), m.id);
+    const auto last = std::ranges::find(forwarded_, m.id);
     if (m.incarnation != settings_.incarnation || last == forwarded_.end()) return;
     // Otherwise, a read right after a write would wait for the next heartbeat.
     if (log_.matches(m.commit)) commit_up_to(m.commit.index);

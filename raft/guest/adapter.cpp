@@ -173,7 +173,7 @@ auto guarded(Call call) {
 }  // namespace
 
 bool is_word(const std::string& text) {
-    return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
+    return !text.empty() && std::ranges::all_of(text, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                c == '-' || c == '_' || c == '.';
     });
@@ -246,7 +246,7 @@ void Adapter::step(void* server, const ww_event& event) const {
 
 std::optional<ww_entry> Adapter::first_entry(const std::vector<ww_member>& members) {
     if (raft_.bootstrap_entry == nullptr) return std::nullopt;
-    if (!std::equal(members.begin(), members.end(), members_.begin(), members_.end(), is_same)) {
+    if (!std::ranges::equal(members, members_, is_same)) {
         members_ = members;
         first_entry_ =
             raft_.bootstrap_entry(members.data(), static_cast<std::uint32_t>(members.size()));

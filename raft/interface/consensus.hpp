@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -41,7 +42,7 @@ enum class MessageKind : std::uint8_t {
     read_index_reply,
 };
 inline constexpr std::uint8_t message_kind_count =
-    static_cast<std::uint8_t>(MessageKind::read_index_reply) + 1;
+    std::to_underlying(MessageKind::read_index_reply) + 1;
 const char* name_of(MessageKind kind);
 
 // Identifies a read without a log entry.
@@ -303,7 +304,7 @@ struct DiskImage {
     ByteView files[file_count];
     std::uint64_t log_begin = 0;  // the offset of the first byte that is left of `log`
     std::uint64_t sector = 512;   // the bytes that one torn write can destroy; at most 4,096
-    ByteView operator[](FileId file) const { return files[static_cast<std::size_t>(file)]; }
+    ByteView operator[](FileId file) const { return files[std::to_underlying(file)]; }
 };
 
 // A committed entry.

@@ -2,6 +2,7 @@
 #include "raft/interface/entry.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/bytes.hpp"
 
@@ -19,7 +20,7 @@ bool decode(ByteView bytes, Entry& entry) {
     FixedReader from(bytes.data());
     entry.term = {from.u64()};
     const std::uint32_t kind = from.u32();
-    if (kind > static_cast<std::uint8_t>(EntryKind::configuration)) return false;
+    if (kind > std::to_underlying(EntryKind::configuration)) return false;
     entry.kind = static_cast<EntryKind>(kind);
     const std::uint32_t length = from.u32();
     if (length > bytes.size() - entry_header_size) return false;

@@ -40,7 +40,7 @@ bool PartialSnapshot::add(const Chunk& chunk) {
     if (chunk.bytes.empty() || chunk.offset != size_of(chunk.snapshot)) return false;
     snapshot = chunk.snapshot;
     bytes.resize(static_cast<std::size_t>(chunk.offset));
-    bytes.insert(bytes.end(), chunk.bytes.begin(), chunk.bytes.end());
+    bytes.append_range(chunk.bytes);
     return true;
 }
 

@@ -111,7 +111,7 @@ void Server::receive(LocalTime now, const Packet& packet, Effects& effects) {
     dropped.term = raft_->term();
     dropped.role = raft_->role();
     dropped.peer = packet.from;
-    dropped.detail = static_cast<std::uint8_t>(DropReason::malformed);
+    dropped.detail = std::to_underlying(DropReason::malformed);
 }
 
 void Server::synced(LocalTime now, const Synced& sync, Effects& effects) {

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 inline void refuse_to_start(const Corruption& corruption, Effects& effects) {
     const std::string_view reason = corruption.what;
     const std::size_t begin = effects.bytes.size();
-    effects.bytes.insert(effects.bytes.end(), reason.begin(), reason.end());
+    effects.bytes.append_range(reason);
     effects.add_rare().notes.push_back(range_from(begin, effects.bytes));
     effects.halted = true;
 }

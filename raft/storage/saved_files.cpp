@@ -2,6 +2,7 @@
 #include "raft/storage/saved_files.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/storage/storage.hpp"
 #include "sim/base/check.hpp"
@@ -10,21 +11,21 @@ namespace whitewater::raft {
 
 DiskImage image_of(const SavedFiles& files) {
     DiskImage image;
-    std::copy(files.begin(), files.end(), image.files);
+    std::ranges::copy(files, image.files);
     image.log_begin = files.log_begin;
     return image;
 }
 
 void apply(const FileWrite& write, ByteView bytes, SavedFiles& files) {
-    Bytes& file = files[static_cast<std::size_t>(write.file)];
+    Bytes& file = files[std::to_underlying(write.file)];
     const auto at =
         static_cast<std::size_t>(write.offset - (write.file == FileId::log ? files.log_begin : 0));
     file.resize(std::max(file.size(), at + bytes.size()));
-    std::copy(bytes.begin(), bytes.end(), file.data() + at);
+    std::ranges::copy(bytes, file.data() + at);
 }
 
 void cut_log(const Effects& effects, SavedFiles& files) {
-    Bytes& log = files[static_cast<std::size_t>(FileId::log)];
+    Bytes& log = files[std::to_underlying(FileId::log)];
     if (effects.log_end) log.resize(static_cast<std::size_t>(*effects.log_end - files.log_begin));
 }
 

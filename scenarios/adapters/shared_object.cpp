@@ -27,7 +27,7 @@ bool lacks_address_sanitizer(const std::string& file) {
     constexpr const char* symbol = "__asan_init";
     std::string beginning(256 << 10, '\0');
     std::ifstream(file).read(beginning.data(), std::ssize(beginning));
-    return beginning.find(std::string(1, '\0') + symbol + '\0') != std::string::npos &&
+    return beginning.contains(std::string(1, '\0') + symbol + '\0') &&
            dlsym(RTLD_DEFAULT, symbol) == nullptr;
 }
 

@@ -14,15 +14,14 @@ unsigned long long memory[64][64];  // of the planted bug in each server; see we
 extern int planted;
 
 bool is_known(std::string_view name) {
-    return std::find(names().begin(), names().end(), name) != names().end();
+    return std::ranges::contains(names(), name);
 }
 
 Planted::Planted(std::string_view name) {
     if (name.empty()) return;
     CHECK(planted == 0, "cannot plant {}: there is another bug already", name);
     CHECK(is_known(name), "there is no bug called {}", name);
-    planted =
-        static_cast<int>(std::find(names().begin(), names().end(), name) - names().begin()) + 1;
+    planted = static_cast<int>(std::ranges::find(names(), name) - names().begin()) + 1;
 }
 
 Planted::~Planted() {

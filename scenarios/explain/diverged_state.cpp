@@ -27,8 +27,7 @@ std::string difference_of_observations(const sim::Record& later, const sim::Reco
     const std::string_view expected = trace.text_of(earlier.seq);
     // A trace keeps the beginning of a long observation, and a hash of the whole.
     if (found == expected) return "They differ only after the part that the trace has kept.";
-    const auto mismatch =
-        std::mismatch(found.begin(), found.end(), expected.begin(), expected.end()).first;
+    const auto mismatch = std::ranges::mismatch(found, expected).in1;
     const auto offset = static_cast<std::size_t>(mismatch - found.begin());
     const std::string_view found_field = field_around(found, offset);
     const std::string_view expected_field = field_around(expected, offset);

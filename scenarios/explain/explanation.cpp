@@ -56,8 +56,7 @@ std::optional<Sentence> start_in_other_version(const sim::Trace& trace) {
 template <class T>
 void add_new(std::vector<T>& list, const std::vector<T>& added) {
     for (const T& each : added)
-        if (each != T{} && std::find(list.begin(), list.end(), each) == list.end())
-            list.push_back(each);
+        if (each != T{} && !std::ranges::contains(list, each)) list.push_back(each);
 }
 
 Sentence sentence_of(const Step& step) {
@@ -65,7 +64,7 @@ Sentence sentence_of(const Step& step) {
     for (const Statement& statement : step.statements) {
         add_new(sentence.events, statement.events());
         add_new(sentence.entries, statement.entries);
-        for (const Remark& remark : statement.remarks) sentence.remarks.push_back(remark);
+        sentence.remarks.append_range(statement.remarks);
         if (sentence.check.empty() || statement.topic == Topic::contradiction)
             sentence.check = statement.check;
     }
@@ -98,7 +97,7 @@ bool blames_nobody(const Statement& statement, const sim::Trace& trace) {
 
 template <class Condition>
 bool has_statement(const Step& step, Condition condition) {
-    return std::any_of(step.statements.begin(), step.statements.end(), condition);
+    return std::ranges::any_of(step.statements, condition);
 }
 
 // Violations before the event `grave` are only advice.
@@ -109,8 +108,8 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
                                                    : !statement.gist.empty();
     };
     const auto first_with = [&](const auto& condition) {
-        return std::find_if(steps.begin(), steps.end(),
-                            [&](const Step& step) { return has_statement(step, condition); });
+        return std::ranges::find_if(
+            steps, [&](const Step& step) { return has_statement(step, condition); });
     };
     // Either a lease was too long or a voter didn't respect it, and the trace can't tell which.
     auto cause = first_with([&](const Statement& statement) {
@@ -163,7 +162,7 @@ bool confirm(const Statement& statement, const sim::Trace& trace, Explanation& e
 Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, sim::Seq grave) {
     // The trace knows only what a store with real files has called durable, and not what its disk
     // held.
-    if (std::any_of(trace.records.begin(), trace.records.end(), of_kind(sim::Kind::file_call)))
+    if (std::ranges::any_of(trace.records, of_kind(sim::Kind::file_call)))
         drop_statements(steps, [](const Statement& told) { return told.topic == Topic::disk; });
     if (traits_in(trace).has_own_state) drop_effects(steps);
     Explanation explanation;
@@ -226,14 +225,13 @@ void drop_circumstances(std::vector<Step>& steps, const sim::Record& decision) {
 }
 
 void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
-    const auto later = std::find_if(all.begin(), all.end(), [&](const Sentence& each) {
-        return each.events.front() >= added.events.front();
-    });
+    const auto later = std::ranges::find_if(
+        all, [&](const Sentence& each) { return each.events.front() >= added.events.front(); });
     all.insert(later, added);
 }
 
 bool names_line(const Statement& statement) {
-    return std::any_of(statement.facts.begin(), statement.facts.end(), [](const CitedFact& fact) {
+    return std::ranges::any_of(statement.facts, [](const CitedFact& fact) {
         const auto* cited = std::get_if<CitedEvent>(&fact);
         return cited != nullptr && has_kind(cited->record, TraceKind::step);
     });
@@ -262,7 +260,7 @@ void add_unusual_input(const decisions::TraceQueries& run, Explanation& explanat
     explanation.names_line = explanation.names_line || names_line(*input);
     for (const sim::Seq seq : input->events())
         if (!has_kind(run[seq], TraceKind::step)) add_new(explanation.evidence, {seq});
-    std::sort(explanation.evidence.begin(), explanation.evidence.end());
+    std::ranges::sort(explanation.evidence);
 }
 
 // The checkers take a store's promises for the disk, so they would say that a vote "had been
@@ -298,7 +296,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
         const auto tells_it = [&](const Sentence& told) {
             return told.events[0] == sentence.events[0];
         };
-        if (sentence.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
+        if (sentence.events.size() > 1 || std::ranges::none_of(all, tells_it))
             insert_in_order(sentence, all);
     }
     std::optional<Sentence> lead = start_in_other_version(trace);
@@ -347,7 +345,7 @@ void mark_described_event(Explanation& explanation, const TraceIndex& index) {
     if (check == raft::Check::latest_configuration && !index.is(described, TraceKind::configured))
         explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
     const auto tells_it = [&](const Sentence& told) { return told.events[0] == described; };
-    if (std::none_of(explanation.sentences.begin(), explanation.sentences.end(), tells_it))
+    if (std::ranges::none_of(explanation.sentences, tells_it))
         insert_in_order({words, {described}}, explanation.sentences);
 }
 

@@ -63,7 +63,7 @@ void StatePaths::note_promise() {
 bool StatePaths::may_hold_state(std::string_view path) const {
     const std::string folder = std::string(path) + '/';
     return !from_openings_.contains(path) ||
-           std::any_of(paths_.begin(), paths_.end(), [&](std::string_view known) {
+           std::ranges::any_of(paths_, [&](std::string_view known) {
                return known == path || known.starts_with(folder);
            });
 }
@@ -294,7 +294,7 @@ class FileHistory {
     // changes nothing. hashicorp/raft creates and removes `permTest` at each start.
     bool is_of_scratch_file(const Record& loss) const {
         const auto first = [&](FileChange::Kind kind) {
-            return std::find_if(lost_.begin(), lost_.end(), [&](const Record& other) {
+            return std::ranges::find_if(lost_, [&](const Record& other) {
                 return FileChange::Kind{other.label} == kind &&
                        trace_.text_of(other.seq) == trace_.text_of(loss.seq);
             });
@@ -388,7 +388,7 @@ FileStory file_story(const sim::Trace& trace) {
     if (trace.findings.empty()) return {};
     const sim::TraceFinding& finding = trace.findings.front();
     const auto is_among = [&](std::initializer_list<std::string_view> names) {
-        return std::find(names.begin(), names.end(), finding.name) != names.end();
+        return std::ranges::contains(names, finding.name);
     };
     if (!is_among({"storage", "durable_state_recovered", "monotonic_term", "persisted_before_sent",
                    "exit", "crash", "assertion", "failure", "exception", "hang", "start"}))

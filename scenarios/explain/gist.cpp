@@ -56,7 +56,7 @@ bool is_worth_citing(const sim::Record& event, const std::vector<sim::Seq>& cite
         return seq != event.seq && trace.records[seq - 1].msg == event.seq;
     };
     return !has_kind(event, TraceKind::violation) && !has_kind(event, TraceKind::step) &&
-           std::none_of(cited.begin(), cited.end(), is_its_arrival);
+           std::ranges::none_of(cited, is_its_arrival);
 }
 
 // Returns true if the server switches its configuration at this event, or may have to.
@@ -89,9 +89,8 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
     std::erase_if(step.statements, [&](const Statement& statement) {
         return is_said_before_the_story(statement, explanation, trace);
     });
-    const bool has_news =
-        std::any_of(step.statements.begin(), step.statements.end(),
-                    [](const Statement& statement) { return statement.topic != Topic::step; });
+    const bool has_news = std::ranges::any_of(
+        step.statements, [](const Statement& statement) { return statement.topic != Topic::step; });
     return has_news ? words_of(step) : "";
 }
 
@@ -133,8 +132,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
         const bool is_harm = sentence.check == trace.findings.front().name ||
                              sentence.check == name_of(raft::Check::linearizability);
         if (is_harm) essential.push_back(sentence.events.front());
-        if (is_harm || sentence.events.front() == cause)
-            cited.insert(cited.end(), sentence.events.begin(), sentence.events.end());
+        if (is_harm || sentence.events.front() == cause) cited.append_range(sentence.events);
     }
     // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
     // nothing. But a safety failure whose sentences cite more than one event does have evidence.
@@ -161,18 +159,16 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
         return std::pair(has_kind(trace.records[seq - 1], TraceKind::invoke),
                          std::max(seq, cause) - std::min(seq, cause));
     };
-    std::stable_sort(cited.begin(), cited.end(),
-                     [&](sim::Seq a, sim::Seq b) { return rank(a) < rank(b); });
-    cited.insert(cited.begin(), essential.begin(), essential.end());
+    std::ranges::stable_sort(cited, {}, rank);
+    cited.insert_range(cited.begin(), essential);
     // last_restore() may have returned 0, too.
     std::erase(cited, 0);
     std::vector<sim::Seq> evidence;
     for (const sim::Seq seq : cited)
-        if (evidence.size() < max_cited_events &&
-            std::count(evidence.begin(), evidence.end(), seq) == 0 &&
+        if (evidence.size() < max_cited_events && !std::ranges::contains(evidence, seq) &&
             (seq == cause || is_worth_citing(trace.records[seq - 1], cited, trace)))
             evidence.push_back(seq);
-    std::sort(evidence.begin(), evidence.end());
+    std::ranges::sort(evidence);
     return evidence;
 }
 

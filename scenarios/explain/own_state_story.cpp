@@ -54,7 +54,7 @@ class OwnStateStory {
             const bool is_major = topic == Topic::lifecycle || topic == Topic::fault ||
                                   (topic == Topic::request && concerns_involved);
             const std::ptrdiff_t per_place = is_major ? 4 : 2;
-            const auto middle = std::lower_bound(events.begin(), events.end(), first);
+            const auto middle = std::ranges::lower_bound(events, first);
             const std::ptrdiff_t after = std::min(per_place, events.end() - middle);
             const std::ptrdiff_t before = std::min(per_place, middle - events.begin());
             evidence.insert(middle - before, middle + after);
@@ -235,8 +235,7 @@ Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violat
 
 // The usual story follows terms and entries, but a forced cluster uses those of the old one again.
 bool fails_after_force(const sim::Trace& trace, const DetectedViolations& detected) {
-    const auto force =
-        std::find_if(trace.records.begin(), trace.records.end(), is_request_to_force);
+    const auto force = std::ranges::find_if(trace.records, is_request_to_force);
     if (force == trace.records.end()) return false;
     const raft::Violation* grave = first_serious_violation(detected.findings);
     return grave == nullptr || grave->event > force->seq;
@@ -271,8 +270,8 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
     Explanation story = OwnStateStory(trace).leading_to(failures.front());
     // With both a violation and a wrong answer, only the violation gets its context.
     if (failures.size() > 1) story.sentences.push_back(failures.back());
-    std::stable_sort(story.sentences.begin(), story.sentences.end(),
-                     [](const auto& a, const auto& b) { return a.events[0] < b.events[0]; });
+    std::ranges::stable_sort(
+        story.sentences, [](const auto& a, const auto& b) { return a.events[0] < b.events[0]; });
     return story;
 }
 

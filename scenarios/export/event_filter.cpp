@@ -155,8 +155,8 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
     constexpr std::size_t possible_kinds = 256;  // a kind has one byte
     std::vector<bool> is_kind_wanted(possible_kinds, filter.kinds.empty());
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
-        if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
-            is_kind_wanted[static_cast<std::size_t>(row.kind)] = true;
+        if (std::ranges::contains(filter.kinds, row.name))
+            is_kind_wanted[std::to_underlying(row.kind)] = true;
     std::vector<bool> selected = filter.why
                                      ? causes_with_side_effects(trace, *filter.why, formatter)
                                      : std::vector<bool>(trace.records.size(), true);
@@ -173,7 +173,7 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
                                  filter.nodes.contains(record.node) ||
                                  filter.nodes.contains(record.peer);
         const bool is_wanted = has_detail && is_at_nodes &&
-                               is_kind_wanted[static_cast<std::size_t>(record.kind)] &&
+                               is_kind_wanted[std::to_underlying(record.kind)] &&
                                record.time >= filter.from && record.time <= filter.to;
         if (!is_wanted) selected[record.seq - 1] = false;
     }
@@ -197,7 +197,7 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
     std::vector<std::string_view> names;
     for (const sim::Schema::KindRow& row : trace.schema.kinds) names.push_back(row.name);
     for (const std::string& kind : filter.kinds)
-        if (std::find(names.begin(), names.end(), kind) == names.end())
+        if (!std::ranges::contains(names, kind))
             errors.push_back(about(file, unknown_kind(kind, names)));
     return errors;
 }

@@ -49,7 +49,6 @@ std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
 // Writes the operations of the clients as JSON Lines (tools/docs/histories.md).
 // `whitewater check` gives this history the same verdict as the trace. If the trace has no history,
 // writes nothing and returns an error.
-std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
-                                        const TextOut& out);
+Result<void> write_history(const sim::Trace& trace, const std::string& file, const TextOut& out);
 
 }  // namespace whitewater::scenarios

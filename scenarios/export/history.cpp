@@ -64,8 +64,7 @@ std::string append_end(const Record& event, std::string_view text, std::string& 
 
 // Writes the calls and answers of the trace's clients as a history in JSON Lines, which `whitewater
 // check` can read. Returns an error if the trace has no such operations, or a malformed one.
-std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
-                                        const TextOut& out) {
+Result<void> write_history(const sim::Trace& trace, const std::string& file, const TextOut& out) {
     // Each trace names its kinds in its own schema, so this number may mean something else there.
     if (name_of(static_cast<sim::Kind>(TraceKind::invoke), trace.schema) != "invoke")
         return about(file,
@@ -88,7 +87,7 @@ std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::stri
     if (!has_calls)
         return about(file, "no client called an operation in this run, so there is no history");
     out(lines);
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace whitewater::scenarios

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "kv/cluster/observers/membership.hpp"
@@ -77,7 +78,7 @@ class PerfettoEvents {
     // An instant marks its own track, or draws a line across all tracks.
     enum class Scope : char { track = 't', all_tracks = 'g' };
     void instant(const TrackPoint& point, Scope scope, const PerfettoLabel& label) {
-        write('i', point, label, fmt::format(R"(,"s":"{}")", static_cast<char>(scope)));
+        write('i', point, label, fmt::format(R"(,"s":"{}")", std::to_underlying(scope)));
     }
     void counter(const TrackPoint& point, std::string_view field, std::uint64_t value) {
         write('C', point, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
@@ -92,7 +93,7 @@ class PerfettoEvents {
 
   private:
     static std::uint32_t track_of(const TrackPoint& point) {
-        return static_cast<std::uint32_t>(point.track) + point.lane;
+        return std::to_underlying(point.track) + point.lane;
     }
 
     // Writes one element of the list. `more` has further members of its object, each after a comma.
@@ -223,8 +224,7 @@ class PerfettoStates {
         const auto is_kind = [&](const std::string& kind) {
             return kind == first_kind || kind == last_kind;
         };
-        return filter_.kinds.empty() ||
-               std::any_of(filter_.kinds.begin(), filter_.kinds.end(), is_kind);
+        return filter_.kinds.empty() || std::ranges::any_of(filter_.kinds, is_kind);
     }
 
     // Gives each open slice of a process its own lane, because viewers require that the slices of a
@@ -329,7 +329,7 @@ std::vector<Arrow> arrows_in(const Trace& trace, const std::vector<bool>& wanted
         if (ends_message(end) && end.msg != 0 && end.msg < end.seq && wanted[end.seq - 1] &&
             wanted[end.msg - 1] && trace.records[end.msg - 1].kind == Kind::send)
             arrows.emplace_back(end.msg, end.seq);
-    std::sort(arrows.begin(), arrows.end());
+    std::ranges::sort(arrows);
     return arrows;
 }
 
@@ -374,10 +374,10 @@ void write_event(const Record& record, const EventFormatter& formatter, MessageL
     const TrackPoint point = layout.tracks.next(record.node, record.time);
     events.slice(point, microseconds(1), label);
     // A duplicated message has several arrows, so an arrow's ID is the event at which it ends.
-    for (auto arrow = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
+    for (auto arrow = std::ranges::lower_bound(arrows, Arrow{record.seq, 0});
          arrow != arrows.end() && arrow->first == record.seq; ++arrow)
         events.arrow_begin(point, arrow->second);
-    if (std::binary_search(arrows.begin(), arrows.end(), Arrow{record.msg, record.seq}))
+    if (std::ranges::binary_search(arrows, Arrow{record.msg, record.seq}))
         events.arrow_end(point, record.seq);
 }
 

@@ -28,8 +28,7 @@ using VectorClock = std::vector<std::uint32_t>;  // by host
 std::vector<NodeId> hosts_in(const Trace& trace) {
     std::vector<NodeId> hosts;
     for (const Record& record : trace.records)
-        if (std::find(hosts.begin(), hosts.end(), record.node) == hosts.end())
-            hosts.push_back(record.node);
+        if (!std::ranges::contains(hosts, record.node)) hosts.push_back(record.node);
     return hosts;
 }
 
@@ -47,8 +46,8 @@ void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
         if (is_from_elsewhere(record)) clocks_of_causes.try_emplace(record.cause);
     std::vector<VectorClock> clocks_of_hosts(hosts.size(), VectorClock(hosts.size(), 0));
     for (const Record& record : trace.records) {
-        const auto host = static_cast<std::size_t>(
-            std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());
+        const auto host =
+            static_cast<std::size_t>(std::ranges::find(hosts, record.node) - hosts.begin());
         VectorClock& clock = clocks_of_hosts[host];
         if (is_from_elsewhere(record)) {
             // A cause comes before its effects, so an earlier iteration has saved its clock.
@@ -72,7 +71,7 @@ std::string host_name(NodeId id) {
 // Replaces spaces, which the regular expression does not allow in a kind.
 std::string one_word(std::string_view name) {
     std::string word = name.empty() ? "-" : printable(name);
-    std::replace(word.begin(), word.end(), ' ', '_');
+    std::ranges::replace(word, ' ', '_');
     return word;
 }
 

@@ -40,10 +40,9 @@ HarmRank harm_rank_of(const Finding& finding) {
 // Returns true if an earlier broken rule, other than the one under search and its consequences,
 // concerns an entry of the harm. Then that other rule may be to blame.
 bool has_other_cause(const Finding& harm, const RunResult& result) {
-    return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
+    return std::ranges::any_of(result.findings, [&](const Finding& other) {
         return other.gravity == raft::Gravity::hazard && other.event <= harm.event &&
-               std::find_first_of(other.entries.begin(), other.entries.end(), harm.entries.begin(),
-                                  harm.entries.end()) != other.entries.end();
+               std::ranges::find_first_of(other.entries, harm.entries) != other.entries.end();
     });
 }
 
@@ -209,10 +208,9 @@ class HarmSearch {
         // is to blame.
         const bool is_pure =
             scenario.setup.logs.empty() &&
-            std::none_of(
-                result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
-                    return finding.gravity == raft::Gravity::hazard && finding.event < harm->event;
-                });
+            std::ranges::none_of(result.findings, [&](const Finding& finding) {
+                return finding.gravity == raft::Gravity::hazard && finding.event < harm->event;
+            });
         if (std::pair(rank, is_pure) <= best_) return;
         best_ = {rank, is_pure};
         result_.harm = Shrunk{scenario, *harm, result.figures.records};
@@ -301,7 +299,7 @@ std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor
     std::vector<Scenario> variants;
     for (const Draft& draft : with_write_and_final_read(draft_of(shrunk)))
         if (const Result<Scenario> parsed = parse(print(scenario_of(draft)), "the harm"))
-            variants.push_back(parsed.value());
+            variants.push_back(*parsed);
     if (variants.empty() || executor.is_interrupted()) return std::nullopt;
     std::optional<Scenario> harmful;
     // The results come in the order of `variants`, and returning false ends the runs. A

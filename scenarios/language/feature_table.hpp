@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string_view>
+#include <utility>
 
 namespace whitewater::scenarios {
 
@@ -117,7 +118,7 @@ inline constexpr FeatureRow feature_rows[] = {
 // clang-format on
 
 constexpr const FeatureRow& row_of(Feature feature) {
-    return feature_rows[static_cast<int>(feature)];
+    return feature_rows[std::to_underlying(feature)];
 }
 
 // Returns the smallest number of voters with which a Raft without these features can run.

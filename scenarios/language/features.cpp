@@ -47,9 +47,8 @@ std::span<const Entry<Feature>> entries<Feature>() {
 
 bool writes(const Scenario& scenario, Setting setting) {
     const auto& lines = scenario.source.setup;
-    return std::any_of(lines.begin(), lines.end(), [setting](const SetupLine& line) {
-        return line.settings.contains(setting);
-    });
+    return std::ranges::any_of(
+        lines, [setting](const SetupLine& line) { return line.settings.contains(setting); });
 }
 
 std::set<Feature> requirements_of(const Scenario& scenario) {

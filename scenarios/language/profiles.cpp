@@ -57,7 +57,7 @@ std::vector<ChaosClause> profile_clauses(std::string_view name) {
     const std::string_view text = profile_text(name);
     CHECK(!text.empty(), "no profile of chaos is called '{}'", name);
     auto parsed = parse("chaos for 1s\n" + std::string(text), std::string(name));
-    CHECK(parsed.is_ok(), "the profile '{}' does not parse", name);
+    CHECK(parsed.has_value(), "the profile '{}' does not parse", name);
     return std::get<Chaos>(parsed.value().steps.at(0).action).clauses;
 }
 

@@ -9,7 +9,7 @@ SettingRows setting_rows(Setup& setup) {
     for (const SettingRows& part :
          {setting_table::of_cluster(setup), setting_table::of_raft(setup.raft),
           setting_table::of_world(setup), setting_table::of_test(setup)})
-        rows.insert(rows.end(), part.begin(), part.end());
+        rows.append_range(part);
     return rows;
 }
 

@@ -2,6 +2,7 @@
 #include "scenarios/language/step_table.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/check.hpp"
 
@@ -45,14 +46,14 @@ struct RowFinder {
         constexpr std::string_view names[] = {
             "transfer", "add", "add as learner", "promote", "remove",    "members",
             "snapshot", "do",  "force cluster",  "upgrade", "downgrade", "restart with"};
-        add(names[static_cast<int>(request.kind)]);
+        add(names[std::to_underlying(request.kind)]);
         if (request.learners) add("members with learners");
     }
     void operator()(const ChaosRequest& request) {
         // In the order of ChaosRequest::Kind.
         constexpr std::string_view names[] = {"transfer", "members by one", "members", "snapshot",
                                               "do"};
-        add(names[static_cast<int>(request.kind)]);
+        add(names[std::to_underlying(request.kind)]);
         const bool names_learners = request.kind == ChaosRequest::Kind::any_members &&
                                     std::holds_alternative<Selector>(request.who);
         if (names_learners) add("members with learners");
@@ -203,7 +204,7 @@ constexpr bool has_step_row(const FaultRow& fault) {
         if (row.name == fault.label) return true;
     return fault.verb.empty();  // no scenario can write the fault "other"
 }
-static_assert(std::all_of(fault_rows.begin(), fault_rows.end(), has_step_row),
+static_assert(std::ranges::all_of(fault_rows, has_step_row),
               "say in step_table.hpp what the new fault needs");
 
 }  // namespace
@@ -211,7 +212,7 @@ static_assert(std::all_of(fault_rows.begin(), fault_rows.end(), has_step_row),
 const StepRow& step_row(std::string_view name) {
     for (const StepRow& row : step_rows)
         if (row.name == name) return row;
-    check_failed(__FILE__, __LINE__, "step_table.hpp lacks a row");
+    check_failed("step_table.hpp lacks a row");
 }
 
 StepRows rows_of(const Action& action) {

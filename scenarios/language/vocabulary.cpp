@@ -190,13 +190,13 @@ std::vector<std::string_view> all_words() {
                               CrashAt::IoAction, DiskFails::Operation, DiskRots::Area,
                               Watch::Demand, OperationKind, Outcome::Kind>();
     words.insert(words.end(), {"core", "off"});  // the other values of `liveness` are free
-    words.insert(words.end(), reserved_setup_words.begin(), reserved_setup_words.end());
-    words.insert(words.end(), step_statements.begin(), step_statements.end());
-    words.insert(words.end(), other_words.begin(), other_words.end());
+    words.append_range(reserved_setup_words);
+    words.append_range(step_statements);
+    words.append_range(other_words);
     for (const FaultRow& row : fault_rows)  // the first of these words follows a name
         if (!row.words.empty()) words.push_back(row.words.substr(0, row.words.find(' ')));
-    std::sort(words.begin(), words.end());
-    words.erase(std::unique(words.begin(), words.end()), words.end());
+    std::ranges::sort(words);
+    words.erase(std::ranges::unique(words).begin(), words.end());
     for (const std::string_view word : free_words) std::erase(words, word);
     // No name can be equal to a phrase such as "any answer".
     std::erase_if(words, [](std::string_view word) { return word.contains(' '); });
@@ -227,7 +227,7 @@ std::span<const std::string_view> reserved_words() {
 
 bool is_reserved(std::string_view word) {
     const auto words = reserved_words();
-    return std::binary_search(words.begin(), words.end(), word);
+    return std::ranges::binary_search(words, word);
 }
 
 }  // namespace whitewater::scenarios

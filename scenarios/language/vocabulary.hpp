@@ -59,7 +59,7 @@ std::string_view word_for(E value) {
     for (const Entry<E>& entry : entries<E>()) {
         if (entry.value == value) return entry.word;
     }
-    check_failed(__FILE__, __LINE__, "this value has no word");
+    check_failed("this value has no word");
 }
 
 // Returns the value that `word` stands for, or nullopt.

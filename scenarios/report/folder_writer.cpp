@@ -266,7 +266,7 @@ bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run
     const auto is_file_call = [](const sim::Record& event) {
         return event.kind == sim::Kind::file_call;
     };
-    if (std::any_of(run.trace.records.begin(), run.trace.records.end(), is_file_call)) {
+    if (std::ranges::any_of(run.trace.records, is_file_call)) {
         FoundFiles files(folder.file(found_files), run.result.findings.front());
         repeat(run.scenario, files);
     }

@@ -33,18 +33,18 @@ SavedExplanation explanation_in(const FailureFolder& folder) {
     const char* const name = is_shrunk ? failure_files::shrunk_trace : failure_files::trace;
     const Result<sim::Trace> trace = sim::from_binary(as_bytes(small_file(folder, name)), name);
     if (!trace) return saved;
-    Result<Judgement> judged = judge(trace.value(), name, ExplainMode::with_explanation);
+    Result<Judgement> judged = judge(*trace, name, ExplainMode::with_explanation);
     if (!judged) return saved;
-    saved.story = std::move(judged.value().explanation);
-    std::vector<Finding> findings = findings_of(trace.value());
+    saved.story = std::move(judged->explanation);
+    std::vector<Finding> findings = findings_of(*trace);
     // If the process died, the trace's header has only that. But an earlier harm, such as two
     // leaders, has set the verdict.
-    const std::vector<Finding>& violations = judged.value().findings;
+    const std::vector<Finding>& violations = judged->findings;
     const bool has_harm = !violations.empty() && violations.front().verdict == Verdict::safety &&
                           violations.front().gravity == raft::Gravity::harm;
     if (has_harm && findings.size() == 1 && !raft::check_named(findings.front().name))
         findings = violations;
-    if (!findings.empty()) saved.opening = short_explanation(findings, trace.value(), saved.story);
+    if (!findings.empty()) saved.opening = short_explanation(findings, *trace, saved.story);
     return saved;
 }
 

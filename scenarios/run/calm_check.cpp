@@ -130,7 +130,7 @@ void CalmCheck::check_service() {
 // Keeps only the first finding with each ID.
 void CalmCheck::fail(const char* id, const std::string& problem, NodeId server) {
     const auto has_id = [id](const Finding& finding) { return finding.id == id; };
-    if (std::any_of(findings.begin(), findings.end(), has_id)) return;
+    if (std::ranges::any_of(findings, has_id)) return;
     Finding finding =
         make_finding(Verdict::liveness, id,
                      fmt::format("{} after {}, so only a timer or a retry could still help: {}",
@@ -141,8 +141,7 @@ void CalmCheck::fail(const char* id, const std::string& problem, NodeId server) 
 
 void CalmCheck::excuse(const char* id, const char* reason) {
     const Exemption exemption{calm_not_checked, id, reason};
-    if (std::count(exemptions.begin(), exemptions.end(), exemption) == 0)
-        exemptions.push_back(exemption);
+    if (!std::ranges::contains(exemptions, exemption)) exemptions.push_back(exemption);
 }
 
 }  // namespace whitewater::scenarios

@@ -60,8 +60,7 @@ void RunLoop::add_with(raft::FindingFact fact, Finding finding) {
 bool RunLoop::has_waited_in_vain() const {
     if (result_.findings.empty() || has_failed()) return false;
     return steps_.has_missed_answer() ||
-           std::any_of(result_.findings.begin(), result_.findings.end(),
-                       [](const Finding& finding) { return finding.verdict == Verdict::liveness; });
+           std::ranges::contains(result_.findings, Verdict::liveness, &Finding::verdict);
 }
 
 void RunLoop::conclude() {
@@ -121,7 +120,7 @@ void RunLoop::check_vacuity() {
 }
 
 void RunLoop::add_warnings(const std::vector<std::string>& warnings) {
-    result_.warnings.insert(result_.warnings.end(), warnings.begin(), warnings.end());
+    result_.warnings.append_range(warnings);
 }
 
 void RunLoop::add_history() {

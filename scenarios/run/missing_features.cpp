@@ -19,13 +19,12 @@ namespace {
 
 bool names_liveness(std::string_view word) {
     return word == scenarios::name_of(Verdict::liveness) ||
-           std::find(recovery_ids.begin(), recovery_ids.end(), word) != recovery_ids.end() ||
-           std::find(service_ids.begin(), service_ids.end(), word) != service_ids.end();
+           std::ranges::contains(recovery_ids, word) || std::ranges::contains(service_ids, word);
 }
 
 std::vector<std::string_view> names_to_violate() {
     std::vector<std::string_view> names(raft::check_names().begin(), raft::check_names().end());
-    names.insert(names.end(), recovery_ids.begin(), recovery_ids.end());
+    names.append_range(recovery_ids);
     names.emplace_back(scenarios::name_of(Verdict::liveness));
     return names;
 }

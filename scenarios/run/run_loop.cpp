@@ -313,7 +313,7 @@ void RunLoop::check_calm() {
     CalmCheck check(scenario_, steps_, cluster_);
     if (pause() && check.check_rest() && pause()) check.check_service();
     for (const Finding& finding : check.findings) judge_.admit(finding, result_);
-    for (const Exemption& exemption : check.exemptions) result_.exemptions.push_back(exemption);
+    result_.exemptions.append_range(check.exemptions);
 }
 
 // A step has timed out. The phase ends once that step has got what it waited for, because no
@@ -368,7 +368,7 @@ bool RunLoop::passes(ServiceCheck& check) {
         judge_.admit(*std::exchange(check.failure, std::nullopt), result_);
         is_complete = result_.findings.size() == before && check.resume() && await(check);
     }
-    for (const Exemption& exemption : check.exemptions) result_.exemptions.push_back(exemption);
+    result_.exemptions.append_range(check.exemptions);
     return is_complete;
 }
 

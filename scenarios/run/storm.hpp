@@ -28,8 +28,7 @@ constexpr std::uint64_t events_of_storm(std::uint64_t servers, std::uint64_t cau
 }
 
 inline bool was_ended_by_storm(const RunResult& result) {
-    return std::any_of(result.findings.begin(), result.findings.end(),
-                       [](const Finding& finding) { return finding.id == ended_by_storm; });
+    return std::ranges::contains(result.findings, ended_by_storm, &Finding::id);
 }
 
 }  // namespace whitewater::scenarios

@@ -2,6 +2,7 @@
 #include "scenarios/shrink/convincing.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -16,11 +17,10 @@ namespace {
 std::vector<std::string> last_written_keys(const Draft& draft) {
     constexpr std::size_t most_keys = 3;
     std::vector<std::string> keys;
-    for (auto step = draft.steps.rbegin(); step != draft.steps.rend(); ++step)
-        if (const auto* operation = std::get_if<ClientOperation>(&step->action))
+    for (const Draft::TimedStep& step : std::views::reverse(draft.steps))
+        if (const auto* operation = std::get_if<ClientOperation>(&step.action))
             if (operation->kind != OperationKind::get && operation->kind != OperationKind::call &&
-                keys.size() < most_keys &&
-                std::count(keys.begin(), keys.end(), operation->key) == 0)
+                keys.size() < most_keys && !std::ranges::contains(keys, operation->key))
                 keys.push_back(operation->key);
     if (keys.empty()) keys.emplace_back("x");  // the first key of a load
     return keys;

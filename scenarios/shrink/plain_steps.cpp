@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -108,11 +109,11 @@ std::set<const Step*> verbatim_steps(const std::vector<Step>& steps, const sim::
     std::set<const Step*> verbatim;
     if (loads == Loads::kept) verbatim = irreplaceable_waits(steps, trace, failure.event);
     std::string later_words = " ";
-    for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-        const std::string name = name_defined_by(step->action);
-        if (!name.empty() && later_words.contains(" " + name + " ")) verbatim.insert(&*step);
-        if (verbatim.contains(&*step) || keeps_its_words(step->action, loads))
-            later_words += step->cause + " ";
+    for (const Step& step : std::views::reverse(steps)) {
+        const std::string name = name_defined_by(step.action);
+        if (!name.empty() && later_words.contains(" " + name + " ")) verbatim.insert(&step);
+        if (verbatim.contains(&step) || keeps_its_words(step.action, loads))
+            later_words += step.cause + " ";
     }
     return verbatim;
 }
@@ -269,9 +270,9 @@ std::optional<Scenario> plain_steps(const Scenario& scenario, const sim::Trace& 
     head.setup.must.reset();
     if (!writer.has_ended()) head.setup.liveness = LivenessScope::off;
     Result<Scenario> plain = parse(print(head) + "\n" + steps, "the plain steps");
-    if (!plain || unwritten_values(plain.value()).size() > unwritten_values(scenario).size())
+    if (!plain || unwritten_values(*plain).size() > unwritten_values(scenario).size())
         return std::nullopt;
-    return std::move(plain.value());
+    return std::move(*plain);
 }
 
 // Reads the repairs, faults, and operations of the liveness phase from the trace.
@@ -363,7 +364,7 @@ std::string unused_key(const Scenario& scenario) {
             const auto* operation = std::get_if<ClientOperation>(&step.action);
             return operation != nullptr && operation->key == key;
         };
-        if (std::none_of(scenario.steps.begin(), scenario.steps.end(), uses_key)) return key;
+        if (std::ranges::none_of(scenario.steps, uses_key)) return key;
     }
 }
 
@@ -404,7 +405,7 @@ std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const 
 std::optional<Draft> followed_by(const Scenario& scenario, const std::string& steps) {
     const Result<Scenario> longer = parse(print(scenario) + steps, "the liveness phase");
     if (!longer) return std::nullopt;
-    return draft_of(longer.value());
+    return draft_of(*longer);
 }
 
 // Returns the time at which the last step stopped waiting, as far as the trace tells.

@@ -29,7 +29,7 @@ bool hits_a_share(const Step& step) {
 
 bool is_large_and_lucky(const Scenario& scenario) {
     return scenario.setup.machines() > small_cluster &&
-           std::any_of(scenario.steps.begin(), scenario.steps.end(), hits_a_share);
+           std::ranges::any_of(scenario.steps, hits_a_share);
 }
 
 // Returns a chain for three voters, with the other settings of `model`. It uses no feature that the

@@ -255,7 +255,7 @@ std::vector<Draft> with_plain_values(const Draft& draft) {
             drafts.push_back(plain);
         }
     }
-    std::reverse(drafts.begin(), drafts.end());  // the one with all values comes first
+    std::ranges::reverse(drafts);  // the one with all values comes first
     return drafts;
 }
 

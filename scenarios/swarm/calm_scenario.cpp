@@ -165,7 +165,7 @@ class CalmScript {
             const std::string line = request(draws, repeats ? "" : " for 1ms") + "\n";
             ++setup_.clients;
             const Result<Scenario> longer = calm_scenario_of(setup_, steps_ + line);
-            if (line == "\n" || !longer || first_obstacle(longer.value(), swarm_.missing)) {
+            if (line == "\n" || !longer || first_obstacle(*longer, swarm_.missing)) {
                 --setup_.clients;
                 continue;
             }

@@ -63,9 +63,8 @@ class StoreRound {
         if (is_dispensable && draws_["conflict"].one_in(4)) return replace_entries();
         if (draws_["vote"].one_in(4)) return vote();
         if (draws_["recovery"].one_in(5)) return recover();
-        disturb(actions_of_append, [&] {
-            write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored);
-        });
+        disturb(actions_of_append,
+                [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
     }
 
     // Disturbs the victim while it saves a vote. Half of the time, it gets no appends, because the

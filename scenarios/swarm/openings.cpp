@@ -27,8 +27,7 @@ Opening choose_opening(const Draws& draws) {
     const auto lot = [&](const Opening& opening) {
         return draws[opening.name].between(0, 1U << 30U);
     };
-    return *std::max_element(openings().begin(), openings().end(),
-                             [&](const Opening& a, const Opening& b) { return lot(a) < lot(b); });
+    return *std::ranges::max_element(openings(), {}, lot);
 }
 
 // Returns true if a correct Raft passes any variation of the opening. That excludes expected
@@ -36,7 +35,7 @@ Opening choose_opening(const Draws& draws) {
 bool is_safe_to_vary(const Scenario& opening) {
     const Setup& setup = opening.setup;
     if (setup.must || setup.mutation || setup.raft.reads == ReadMethod::local) return false;
-    return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
+    return std::ranges::none_of(opening.steps, [&](const Step& step) {
         const auto* fault = std::get_if<FaultStep>(&step.action);
         const auto* on_machines =
             fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
@@ -163,8 +162,8 @@ bool has_empty_block(const std::vector<Step>& steps) {
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const Opening chosen = choose_opening(draws["opening"]);
     const Result<Scenario> opening = parse(chosen.text, std::string(chosen.name));
-    if (!opening || !is_safe_to_vary(opening.value())) return std::nullopt;
-    const std::optional<Swarm> fitted_swarm = swarm_for_opening(opening.value(), swarm);
+    if (!opening || !is_safe_to_vary(*opening)) return std::nullopt;
+    const std::optional<Swarm> fitted_swarm = swarm_for_opening(*opening, swarm);
     if (!fitted_swarm) return std::nullopt;
 
     Scenario variant;
@@ -172,7 +171,7 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     variant.setup.seed = seed;
     // With other settings and missing steps, a step may time out or match no server.
     variant.setup.is_lenient = true;
-    const std::vector<Step>& steps = opening.value().steps;
+    const std::vector<Step>& steps = opening->steps;
     const auto step_count = static_cast<std::uint32_t>(steps.size());
     const std::uint32_t kept_steps =
         draws["whole"].one_in(2) ? step_count : draws.between(step_count / 2, step_count);

@@ -41,8 +41,8 @@ std::vector<NodeId> order_of_upgrades(const Draws& draws, const Setup& setup, co
     // Once all members of etcd run 3.7, the cluster moves to that version, and rightly refuses a
     // newcomer that runs 3.6. So a whole server's newcomers go first.
     if (swarm.missing.contains(Feature::visible_log))
-        std::stable_partition(order.begin(), order.end(),
-                              [&setup](NodeId id) { return id.value > setup.nodes; });
+        std::ranges::stable_partition(order,
+                                      [&setup](NodeId id) { return id.value > setup.nodes; });
     const bool stays_mixed = setup.nodes > 1 && draws["stays mixed"].one_in(2);
     if (stays_mixed) order.resize(order.size() - draws["old servers"].between(1, setup.nodes - 1));
     return order;
@@ -62,7 +62,7 @@ std::vector<std::size_t> positions_of_upgrades(const Draws& draws, const std::ve
         while (position < steps.size() && steps[position].depth > 0) ++position;
         positions.push_back(position);
     }
-    std::sort(positions.begin(), positions.end());
+    std::ranges::sort(positions);
     return positions;
 }
 
@@ -86,7 +86,7 @@ void add_upgrades(Scenario& scenario, const Swarm& swarm, std::uint64_t seed) {
     for (std::size_t i = order.size(); i-- > 0;) {
         const std::vector<Step> upgrade = upgrade_of(order[i], draws);
         const auto place = steps.begin() + static_cast<std::ptrdiff_t>(positions[i]);
-        steps.insert(place, upgrade.begin(), upgrade.end());
+        steps.insert_range(place, upgrade);
     }
 }
 
@@ -97,7 +97,7 @@ std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
     std::uint32_t at = draws.one_in(2) ? size : draws.between(0, size);
     while (at < size && base[at].depth > 0) ++at;
     if (at < size) random.pop_back();  // so the base goes on during the last faults
-    base.insert(base.begin() + at, random.begin(), random.end());
+    base.insert_range(base.begin() + at, random);
     return base;
 }
 
@@ -355,7 +355,7 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
     const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;
-    if (!drawn || is_alone || is_kept(drawn.value(), draws, swarm)) return drawn;
+    if (!drawn || is_alone || is_kept(*drawn, draws, swarm)) return drawn;
     return game_of(game_with_single_fault(draws["single fault"], swarm, seed));
 }
 
@@ -404,7 +404,7 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
         drawn = draw(seed, fitted);
     }
     CHECK(bool(drawn), "the swarm wrote a wrong scenario: {}", to_text(drawn.errors().front()));
-    Scenario scenario = std::move(drawn.value());
+    Scenario scenario = std::move(*drawn);
     if (swarm.has_upgrades) add_upgrades(scenario, fitted, seed);
     add_rot(scenario, fitted, seed);
     lay_out(scenario);

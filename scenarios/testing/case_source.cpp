@@ -110,15 +110,15 @@ class DrawnCases final : public CaseSource {
     CaseEnd run(std::uint64_t seed, SharedByCases& shared) override {
         Result<scenarios::Scenario> drawn = draw_(seed, shared.name);
         const std::vector<Diagnostic> mistakes =
-            drawn ? testing::fit_to_test(drawn.value()) : drawn.errors();
+            drawn ? testing::fit_to_test(*drawn) : drawn.errors();
         if (!mistakes.empty())
             return {.objection = shared.about_test(Objection::Kind::mistake, to_text(mistakes[0]))};
-        if (!testing::obstacle_for_raft(drawn.value()).empty())
+        if (!testing::obstacle_for_raft(*drawn).empty())
             return {.objection = {Objection::Kind::discard, "not applicable to this Raft"}};
-        drawn.value().setup.seed = seed;
-        drawn.value().source.file = shared.name;
-        drawn.value().source.is_random = true;
-        return run_whole(std::move(drawn.value()), shared);
+        drawn->setup.seed = seed;
+        drawn->source.file = shared.name;
+        drawn->source.is_random = true;
+        return run_whole(std::move(*drawn), shared);
     }
 
   private:
@@ -139,7 +139,7 @@ Cases generated_cases(const std::function<std::string()>& draw, const testing::P
         Result<scenarios::Scenario> parsed = scenarios::parse(draw(), name);
         if (!parsed) return parsed;
         const std::vector<Diagnostic> mistakes =
-            override_setup(parsed.value(), testing::TestProject::current().settings());
+            override_setup(*parsed, testing::TestProject::current().settings());
         return mistakes.empty() ? parsed : mistakes;
     };
     return std::make_shared<DrawnCases>(Author::generator, parse, property);

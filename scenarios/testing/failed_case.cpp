@@ -177,7 +177,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
                 : fmt::format("{}: {}\n", finding.id,
                               printable(scenarios::cut_to(finding.sentence, 1'000))),
             parsed.errors().front().message, case_command);
-    const scenarios::Scenario& scenario = parsed.value();
+    const scenarios::Scenario& scenario = *parsed;
     if (finding.verdict == Verdict::undecided || finding.verdict == Verdict::vacuous)
         return fmt::format("{}  reproduce it with\n    {}\n",
                            testing::finding_text(scenario, failed.result), case_command);

@@ -102,7 +102,7 @@ struct SearchesOfTest {
     // Returns "SUITE.TEST" for the first search, and "SUITE.TEST.2" for the second.
     std::string file_name() const {
         std::string name = test.name.empty() ? "simulate" : test.name;
-        std::replace(name.begin(), name.end(), '/', '_');  // as in the name of a parameterized test
+        std::ranges::replace(name, '/', '_');  // as in the name of a parameterized test
         return count == 1 ? name : fmt::format("{}.{}", name, count);
     }
 };
@@ -186,9 +186,9 @@ class PropertySearch::State {
 
     Objection report_crash(const FatalRun& run) {
         const Result<scenarios::Scenario> scenario = scenarios::parse(run.steps, shared_.name);
-        if (scenario && foresight_->can_run_safely(scenario.value()))
-            failure_ = judge({.recording = scenario.value(), .last_call = test_.caller},
-                             cases_->author(), runs_);
+        if (scenario && foresight_->can_run_safely(*scenario))
+            failure_ =
+                judge({.recording = *scenario, .last_call = test_.caller}, cases_->author(), runs_);
         if (failure_) {
             announce_failure();
             return report_failure({});
@@ -237,13 +237,12 @@ class PropertySearch::State {
         const std::optional<std::string> text = testing::content_of(file);
         if (!text) return mistake("there is no file " + file);
         const std::string verdict = folder.text_of(scenarios::failure_files::verdict);
-        if (cases_->author() == Author::body &&
-            verdict.find(scenarios::failed_property) != std::string::npos)
+        if (cases_->author() == Author::body && verdict.contains(scenarios::failed_property))
             return mistake("only the body can judge this run; use the command of its report");
         Result<scenarios::Scenario> saved = scenarios::parse(*text, file);
-        const auto mistakes = saved ? testing::fit_to_test(saved.value()) : saved.errors();
+        const auto mistakes = saved ? testing::fit_to_test(*saved) : saved.errors();
         if (!mistakes.empty()) return mistake(to_text(mistakes.front()));
-        const auto failed = judge(cases_->run_whole(saved.value(), shared_), Author::swarm, runs_);
+        const auto failed = judge(cases_->run_whole(*saved, shared_), Author::swarm, runs_);
         if (!failed) return result_of_one_case();
         Objection failure = failed->objection;
         failure.message = testing::finding_text(failed->recording, failed->result);

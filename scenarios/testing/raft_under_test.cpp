@@ -60,7 +60,7 @@ void use_adapter(const std::string& file) {
     const Result<const ww_raft*> raft =
         is_program ? programs::open_pipe(command) : programs::load_shared_object(file);
     if (!raft) throw std::runtime_error(raft.errors().front().message);
-    use_raft(*raft.value());
+    use_raft(**raft);
     raft_under_test().has_objects_of_test = !is_program;
     if (is_program)
         raft_under_test().source.command = command;
@@ -97,7 +97,7 @@ std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario) {
 std::vector<Diagnostic> fit_to_test(scenarios::Scenario& scenario) {
     if (raft_under_test().guest) drop_mutation(scenario);
     for (const auto& defaults : {raft_under_test().options, TestProject::current().options()})
-        scenario.setup.options.insert(defaults.begin(), defaults.end());
+        scenario.setup.options.insert_range(defaults);
     return mistakes_for_raft(scenario);
 }
 
@@ -127,8 +127,8 @@ struct ProjectAdapter {
 Result<ProjectAdapter> build_and_open(const std::string& file) {
     const Result<scenarios::Project> project = scenarios::read_project(file);
     if (!project) return project.errors();
-    if (const auto error = lack_of_raft_in(project.value())) return *error;
-    scenarios::RaftSource source = raft_of(project.value());
+    if (const auto error = lack_of_raft_in(*project)) return *error;
+    scenarios::RaftSource source = raft_of(*project);
     if (source.is_empty()) return ProjectAdapter{};
 
     const char* const program = std::getenv("WHITEWATER");
@@ -149,7 +149,7 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
         answer.contains("command") ? programs::open_pipe(answer.value("command", ""), source.file)
                                    : programs::load_shared_object(answer.value("file", ""));
     if (!raft) return raft.errors();
-    return ProjectAdapter{raft.value(), source};
+    return ProjectAdapter{*raft, source};
 }
 
 // Builds it only once for all tests of the program.
@@ -169,9 +169,9 @@ ProjectRaft::ProjectRaft() {
         for (const Diagnostic& error : adapter.errors()) mistake_ += to_text(error);
         return;
     }
-    if (adapter.value().raft == nullptr) return;
-    testing::use_raft(*adapter.value().raft);
-    testing::raft_under_test().source = adapter.value().source;
+    if (adapter->raft == nullptr) return;
+    testing::use_raft(*adapter->raft);
+    testing::raft_under_test().source = adapter->source;
     testing::raft_under_test().has_objects_of_test = false;
     is_in_use_ = true;
 }

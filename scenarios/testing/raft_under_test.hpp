@@ -50,7 +50,7 @@ scenarios::Swarm swarm();
 class FurtherKnownIds {
   public:
     explicit FurtherKnownIds(const std::set<std::string>& ids) : usual_(run_options().known) {
-        run_options().known.insert(ids.begin(), ids.end());
+        run_options().known.insert_range(ids);
     }
     ~FurtherKnownIds() { run_options().known.swap(usual_); }
     FurtherKnownIds(const FurtherKnownIds&) = delete;

@@ -92,10 +92,10 @@ Objection test_part(const std::string& source, std::uint64_t first,
     const std::optional<std::uint64_t> count = seeds_per_scenario();
     if (!count) return mistake("WHITEWATER_SEEDS must be a number from 1 to 100000000");
     if (first == 1)
-        for (const Diagnostic& warning : warnings_about(scenario.value()))
+        for (const Diagnostic& warning : warnings_about(*scenario))
             fmt::print(stderr, "{}", to_text(warning));
     // One violation among all seeds satisfies a `must`, so the first test gets them all.
-    const auto& must = scenario.value().setup.must;
+    const auto& must = scenario->setup.must;
     std::vector<std::uint64_t> seeds;
     for (std::uint64_t seed = 1; seed <= (must ? must->seeds : *count); ++seed) {
         const std::uint64_t part = must ? 0 : (seed - 1) % usual_seeds / seeds_per_test;
@@ -103,7 +103,7 @@ Objection test_part(const std::string& source, std::uint64_t first,
     }
     if (seeds.empty() && !folder_to_replay())
         return {Objection::Kind::skip, "the other tests of this scenario run all its seeds"};
-    return test_scenario(scenario.value(), seeds, test);
+    return test_scenario(*scenario, seeds, test);
 }
 
 Objection test_kept_failures(test::Caller caller) {
@@ -122,9 +122,8 @@ std::string claim_name_of_tests(const std::string& source, test::Caller caller) 
     std::string stem = std::filesystem::path(is_text ? caller.file : source).stem();
     if (is_text) stem += fmt::format("_{}", caller.line);
     // A filter of GoogleTest would read "leader-crash" as "leader, but not crash".
-    std::replace_if(
-        stem.begin(), stem.end(), [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0; },
-        '_');
+    std::ranges::replace_if(
+        stem, [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0; }, '_');
     static std::set<std::string> taken;
     std::string name = stem;
     for (int number = 2; !taken.insert(name).second; ++number)
@@ -155,9 +154,8 @@ std::vector<ScenarioTest> tests_of(const std::string& source, test::Caller calle
     for (std::uint64_t first = 1; first <= usual_seeds; first += seeds_per_test) {
         const std::string name =
             fmt::format("{}_seeds_{}_to_{}", stem, first, first + seeds_per_test - 1);
-        tests.push_back({"Scenarios", name, [=] {
-                             return test_part(source, first, {caller, name});
-                         }});
+        tests.push_back(
+            {"Scenarios", name, [=] { return test_part(source, first, {caller, name}); }});
     }
     return tests;
 }

@@ -17,9 +17,9 @@ namespace {
 constexpr whitewater::Duration lifted_limit = seconds(86'400);  // a day
 
 bool has_line_for(scenarios::Setting setting, const scenarios::Scenario& scenario) {
-    return std::any_of(
-        scenario.source.setup.begin(), scenario.source.setup.end(),
-        [setting](const scenarios::SetupLine& line) { return line.settings.contains(setting); });
+    return std::ranges::any_of(scenario.source.setup, [setting](const scenarios::SetupLine& line) {
+        return line.settings.contains(setting);
+    });
 }
 
 // Returns the settings of the project's `set` for which the scenario has no line.
@@ -29,7 +29,7 @@ std::vector<std::string> open_settings(const scenarios::Scenario& scenario) {
         scenarios::Scenario scratch = scenario;
         std::set<scenarios::Setting> named;
         override_setup(scratch, {text}, &named);
-        return std::any_of(named.begin(), named.end(), [&scenario](scenarios::Setting setting) {
+        return std::ranges::any_of(named, [&scenario](scenarios::Setting setting) {
             return has_line_for(setting, scenario);
         });
     });
@@ -46,7 +46,7 @@ Result<scenarios::Scenario> start_of(const Options& options) {
                                          options.nodes, options.clients, setup);
     Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, "Options");
     if (!parsed) return parsed;
-    scenarios::Scenario& start = parsed.value();
+    scenarios::Scenario& start = *parsed;
     if (start.steps.size() > 1)
         return diagnostic_at(start, start.steps.front().at, "pass a step to Cluster::step()");
     if (start.setup.must)

@@ -71,10 +71,10 @@ TestProject& TestProject::current() {
 std::vector<Diagnostic> TestProject::read(const std::string& file) {
     const Result<scenarios::Project> parsed = scenarios::read_project(file);
     if (!parsed) return parsed.errors();
-    const scenarios::Project& project = parsed.value();
+    const scenarios::Project& project = *parsed;
     Result<std::vector<KeptFailure>> kept = read_kept_failures(project);
     if (!kept) return kept.errors();
-    kept_ = std::move(kept.value());
+    kept_ = std::move(*kept);
     // A test program holds only one version, so it leaves failures of upgrades to `whitewater
     // test`.
     for (KeptFailure& failure : kept_)

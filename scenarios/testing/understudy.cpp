@@ -89,7 +89,7 @@ void on_exit_call() {
 void on_fatal_signal(int signal, siginfo_t* info, void* /*context*/) {
     const std::optional<int> code = hand_over_once();
     restore_earlier_actions();
-    struct sigaction earlier {};
+    struct sigaction earlier{};
     ::sigaction(signal, nullptr, &earlier);
     if (code && earlier.sa_handler == SIG_DFL) ::_exit(*code);
     // A faulty instruction runs again by itself, so a sanitizer's handler gets its address.
@@ -134,7 +134,7 @@ Understudy::Understudy(const std::string& steps, const SearchIdentity& search)
     [[maybe_unused]] static const int at_exit = std::atexit(on_exit_call);
     provide_signal_stack();
     current_understudy = this;
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_sigaction = on_fatal_signal;
     action.sa_flags = SA_SIGINFO | SA_ONSTACK;
     for (std::size_t i = 0; i < fatal_signals.size(); ++i)

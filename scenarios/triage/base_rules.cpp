@@ -115,7 +115,7 @@ bool FailureClassifier::needs_comparison(const FailedRun& failed) const {
 
 // A build may take minutes, so it waits for the first failure that needs it.
 void FailureClassifier::open_release_for(const std::vector<FailedRun>& failures) {
-    if (std::none_of(failures.begin(), failures.end(), can_be_old)) return;
+    if (std::ranges::none_of(failures, can_be_old)) return;
     if (std::exchange(has_asked_for_release_, true)) return;
     if (const std::optional<BaseVariants> both = variants_.for_release())
         base_.emplace(WithBase{.versions = *both, .is_release = true});
@@ -167,7 +167,7 @@ void FailureClassifier::decide_rest() {
     for (const auto& [key, compared] : compared_) failures[&compared.suspect] = &compared;
     base_->comparison.decide_rest([&](const Suspect& suspect) {
         return failures.contains(&suspect) && !resembles_old_bug(*failures[&suspect]) &&
-               std::none_of(compared_.begin(), compared_.end(), is_new);
+               std::ranges::none_of(compared_, is_new);
     });
     // A change brings stale reads, which also happen in runs with an old lost write. The reads are
     // new by themselves, and the loss stays old.
@@ -215,8 +215,8 @@ Attribution FailureClassifier::attribution_of(const FailedRun& failed) const {
 }
 
 bool FailureClassifier::has_unattributed() const {
-    return std::any_of(compared_.begin(), compared_.end(),
-                       [](const auto& keyed) { return stays_unattributed(keyed.second.suspect); });
+    return std::ranges::any_of(
+        compared_, [](const auto& keyed) { return stays_unattributed(keyed.second.suspect); });
 }
 
 bool FailureClassifier::resembles_old_bug(const SuspectedFailure& compared) const {

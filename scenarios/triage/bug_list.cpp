@@ -94,7 +94,7 @@ BugsByTitle BugList::accounting_for(const FailedRun& failed) const {
 
 void BugList::add_sighting(const FailedRun& failed, const BugMatch& match) {
     BugSighting& sighting = sightings_[match.name];
-    sighting.bugs.insert(match.bugs.begin(), match.bugs.end());
+    sighting.bugs.insert_range(match.bugs);
     sighting.examples.try_emplace(failed.finding.id, failed);
     sighting.ids.merge(ids_of(failed));
     if (std::exchange(sighting.last_run, failed.run) != failed.run) sighting.runs += failed.count;

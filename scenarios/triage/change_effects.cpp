@@ -21,7 +21,7 @@ std::vector<RunOfChange> passed_runs_to_repeat(std::vector<RunOfChange> runs,
     const auto place = [](const RunOfChange& passed) {
         return std::pair(combine(passed.run.seed, passed.run.scenario), passed.run);
     };
-    std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
+    std::ranges::sort(runs, {}, place);
 
     const std::uint64_t events_of_short_run = budget / 100;
     std::set<std::size_t> scenarios;
@@ -34,7 +34,7 @@ std::vector<RunOfChange> passed_runs_to_repeat(std::vector<RunOfChange> runs,
         else
             rest.push_back(passed);
     }
-    ordered.insert(ordered.end(), rest.begin(), rest.end());
+    ordered.append_range(rest);
     return ordered;
 }
 
@@ -119,7 +119,7 @@ void ChangeEffects::confirm_fixes(std::uint64_t budget) {
     };
     for (const auto& [id, by_length] : candidates_) {
         // The candidates are ordered by their number of events, so this finds the shortest run.
-        const auto fixed = std::find_if(by_length.begin(), by_length.end(), is_fixed);
+        const auto fixed = std::ranges::find_if(by_length, is_fixed);
         if (fixed != by_length.end()) fixes_.push_back(fixed->second);
     }
 }

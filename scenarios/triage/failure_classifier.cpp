@@ -130,7 +130,7 @@ void FailureClassifier::pass_on(HeldRun& held, Receiver& receiver) const {
             run.excused = "a failure that isn't new";
         }
     }
-    if (run.failures.empty() && !std::all_of(failures.begin(), failures.end(), is_done)) return;
+    if (run.failures.empty() && !std::ranges::all_of(failures, is_done)) return;
 
     if (held.is_counted)
         for (const FailedRun& failed : run.failures) receiver.count_failure(failed);

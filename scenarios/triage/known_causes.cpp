@@ -35,7 +35,7 @@ void KnownCauses::add_cause(const KeptFailure& kept, const FailureCause& cause) 
     const auto is_wider = [&cause](const StillFailing& other) {
         return other.cause.needs.size() < cause.needs.size();
     };
-    const auto wider = std::find_if(still_failing_.begin(), still_failing_.end(), is_wider);
+    const auto wider = std::ranges::find_if(still_failing_, is_wider);
     still_failing_.insert(wider, {&kept, cause});
 }
 
@@ -124,9 +124,8 @@ std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) con
                            nearest->cause.rate.runs, nearest->cause.rate.total);
     // The lower the kind of an ingredient, the more it tells. Many runs have a mere circumstance by
     // chance.
-    const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
-        return kind_of_ingredient(a) < kind_of_ingredient(b);
-    });
+    const auto telling = std::ranges::min_element(
+        missing, [](auto& a, auto& b) { return kind_of_ingredient(a) < kind_of_ingredient(b); });
     return fmt::format("Unlike {}, it happens without {}.", name, ingredient_words(*telling));
 }
 

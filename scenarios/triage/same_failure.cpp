@@ -34,8 +34,7 @@ std::string group_id_of(const std::string& id) {
 }
 
 bool has_reached_event_limit(const RunResult& run) {
-    return std::any_of(run.findings.begin(), run.findings.end(),
-                       [](const Finding& finding) { return finding.id == too_many_events; });
+    return std::ranges::contains(run.findings, too_many_events, &Finding::id);
 }
 
 bool is_stall(const std::string& id) {
@@ -87,14 +86,14 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
         return finding.where.line != 0 && other.where.line > finding.where.line;
     };
     return !run.findings.empty() && run.figures.ended < finding.at &&
-           std::none_of(run.findings.begin(), run.findings.end(), is_later_step);
+           std::ranges::none_of(run.findings, is_later_step);
 }
 
 // Returns true if a limit has cut short the check that finds `failure`, however late that was. A
 // run at the event limit might still have stalled, and a history that is too hard for the checker
 // might have a stale read.
 bool has_unfinished_check(const RunResult& run, const Finding& failure) {
-    return std::any_of(run.findings.begin(), run.findings.end(), [&](const Finding& finding) {
+    return std::ranges::any_of(run.findings, [&](const Finding& finding) {
         return is_limit_of_ours(finding) &&
                (is_stall(failure.id) || raft::check_in(finding.id) == raft::check_in(failure.id));
     });
@@ -110,7 +109,7 @@ TrialOutcome outcome_of(const RunResult& run, const Finding& failure) {
 }
 
 bool has_reached_a_limit(const RunResult& run) {
-    return std::any_of(run.findings.begin(), run.findings.end(), is_limit_of_ours);
+    return std::ranges::any_of(run.findings, is_limit_of_ours);
 }
 
 }  // namespace whitewater::scenarios

@@ -130,9 +130,7 @@ bool Scoreboard::is_open(const Suspect& suspect) const {
 
 double Scoreboard::weight_of(const Suspect& suspect) const {
     const std::vector<Suspect*>& group = groups_.at(group_id_of(suspect.id)).suspects;
-    const auto open = std::count_if(group.begin(), group.end(), [](const Suspect* other) {
-        return other->attribution == Attribution::unattributed;
-    });
+    const auto open = std::ranges::count(group, Attribution::unattributed, &Suspect::attribution);
     constexpr std::int64_t most_points = 8;
     const std::int64_t points = std::clamp<std::int64_t>(suspect.pairs.score(), 0, most_points);
     return static_cast<double>(std::int64_t{1} << points) / static_cast<double>(open);

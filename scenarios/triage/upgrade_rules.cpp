@@ -133,8 +133,7 @@ bool FailureClassifier::only_looks_known(const FailedRun& failed) {
     const auto is_alike = [&](const auto& entry) {
         return entry.first.second == failed.pattern.symptom;
     };
-    if (std::count_if(upgrade_verdicts_.begin(), upgrade_verdicts_.end(), is_alike) <
-        compared_runs_of_a_known_kind)
+    if (std::ranges::count_if(upgrade_verdicts_, is_alike) < compared_runs_of_a_known_kind)
         classify_upgrade(failed);
     return blames_upgrade(failed);
 }

@@ -15,8 +15,7 @@ namespace whitewater::scenarios {
 namespace {
 
 void add_once(Exemption exemption, std::vector<Exemption>& list) {
-    if (std::find(list.begin(), list.end(), exemption) == list.end())
-        list.push_back(std::move(exemption));
+    if (!std::ranges::contains(list, exemption)) list.push_back(std::move(exemption));
 }
 
 // Returns one clause for each thing to report, joined by "; ". The kits spell the fields in their
@@ -49,11 +48,10 @@ std::string remedy_for(raft::EvidenceSet missing) {
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
     // A guest that shows neither its disk nor its votes is a whole server, such as etcd. Its
     // adapter can't report more, so we suggest no remedy.
-    const bool is_whole_server =
-        std::any_of(skipped.begin(), skipped.end(), [](const auto& skipped_check) {
-            return skipped_check.missing.contains(raft::Evidence::disk) &&
-                   skipped_check.missing.contains(raft::Evidence::votes);
-        });
+    const bool is_whole_server = std::ranges::any_of(skipped, [](const auto& skipped_check) {
+        return skipped_check.missing.contains(raft::Evidence::disk) &&
+               skipped_check.missing.contains(raft::Evidence::votes);
+    });
     for (const raft::SkippedCheck& skipped_check : skipped) {
         const std::string check(name_of(skipped_check.check));
         add_once({"not_checked." + check, check, raft::reason_for(skipped_check),

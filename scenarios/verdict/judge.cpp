@@ -24,7 +24,7 @@ bool ends_the_run(const Finding& finding) {
         "unused_feature", "missing_field",        "calm"};
     const std::string_view check = raft::check_in(finding.id);
     return !raft::check_named(check) && !finding.facts.has(raft::FindingFact::quality) &&
-           std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;
+           !std::ranges::contains(judged_at_the_end, check);
 }
 
 std::set<std::string> known_entries_for(const Finding& finding,
@@ -115,13 +115,12 @@ void list_known(RunResult& result) {
 // earlier gets the verdict "not linearizable", too. A store's finding goes before a violation that
 // only duplicates it, because it names the cause.
 void put_in_order(std::vector<Finding>& findings) {
-    std::stable_sort(findings.begin(), findings.end(), [](const Finding& a, const Finding& b) {
+    std::ranges::stable_sort(findings, [](const Finding& a, const Finding& b) {
         return raft::precedence_of(a.name) < raft::precedence_of(b.name);
     });
     // The sort has put the early warnings last, so all findings from here on are such warnings.
-    const auto first_warning =
-        std::find_if(findings.begin(), findings.end(),
-                     [](const Finding& finding) { return raft::is_early_warning(finding.name); });
+    const auto first_warning = std::ranges::find_if(
+        findings, [](const Finding& finding) { return raft::is_early_warning(finding.name); });
     const bool has_wrong_answer = std::any_of(
         findings.begin(), first_warning,
         [](const Finding& finding) { return finding.verdict == Verdict::not_linearizable; });
@@ -130,7 +129,7 @@ void put_in_order(std::vector<Finding>& findings) {
             warning->verdict = Verdict::not_linearizable;
     rank(findings);
     // front() is safe, because the predicate never runs for an empty list.
-    const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) {
+    const auto cause = std::ranges::find_if(findings, [&](const Finding& finding) {
         return duplicates_store_finding(findings.front(), finding);
     });
     if (cause != findings.end()) std::rotate(findings.begin(), cause, cause + 1);
@@ -237,7 +236,7 @@ bool Judge::suspects_known_stall(const Finding& timeout, const raft::SafetyCheck
                                       ? raft::Symptom::unexpected_state
                                       : raft::Symptom::stop;
     if (knows(timeout) || !safety.known_cause_of(symptom).empty()) return false;
-    return std::any_of(recovery_ids.begin(), recovery_ids.end(), [&](std::string_view id) {
+    return std::ranges::any_of(recovery_ids, [&](std::string_view id) {
         return knows(make_finding(Verdict::liveness, std::string(id), ""));
     });
 }
@@ -267,7 +266,7 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const MustViolate& must = *scenario.setup.must;
     // Judges a run whose first violation is another one than the expected.
     const auto judge_other = [&allowed = must.alternatives](std::string_view name) {
-        const bool is_allowed = std::count(allowed.begin(), allowed.end(), name) > 0;
+        const bool is_allowed = std::ranges::contains(allowed, name);
         return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
     };
     std::vector<Finding> findings;
@@ -300,9 +299,7 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
 }
 
 bool was_interrupted(const RunResult& result) {
-    return std::any_of(result.findings.begin(), result.findings.end(), [](const Finding& finding) {
-        return finding.verdict == Verdict::interrupted;
-    });
+    return std::ranges::contains(result.findings, Verdict::interrupted, &Finding::verdict);
 }
 
 DEFINE_SPECIAL_MEMBERS(RunResult);

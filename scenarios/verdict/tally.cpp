@@ -40,8 +40,8 @@ void add_figures(const RunResult& result, Tally& tally) {
     tally.committed += figures.committed;
     if (figures.checked)
         tally.checked = tally.checked.value_or(raft::CheckSet{}) | *figures.checked;
-    tally.worked.insert(figures.worked.begin(), figures.worked.end());
-    tally.omitted.insert(figures.omitted.begin(), figures.omitted.end());
+    tally.worked.insert_range(figures.worked);
+    tally.omitted.insert_range(figures.omitted);
     if (result.verdict != Verdict::passed) return;
     for (const std::string& feature : figures.asked) {
         ++tally.asked[feature].runs;
@@ -56,13 +56,13 @@ void merge_warnings(const std::vector<std::string>& of_run, std::vector<std::str
         return warning.starts_with(adapter_warning_prefix);
     };
     std::erase_if(kept, [&](const std::string& warning) {
-        return !is_of_adapter(warning) && std::count(of_run.begin(), of_run.end(), warning) == 0;
+        return !is_of_adapter(warning) && !std::ranges::contains(of_run, warning);
     });
     for (const std::string& warning : of_run) {
         const auto has_same_remedy = [&](const std::string& earlier) {
             return is_of_adapter(earlier) && remedy_in(earlier) == remedy_in(warning);
         };
-        if (is_of_adapter(warning) && std::none_of(kept.begin(), kept.end(), has_same_remedy))
+        if (is_of_adapter(warning) && std::ranges::none_of(kept, has_same_remedy))
             kept.push_back(warning);
     }
 }
@@ -146,7 +146,7 @@ std::string exemption_counts(const Tally& tally, const std::function<std::string
         std::vector<std::string> ids;
         for (const auto& [other_id, other_group] : tally.exemptions)
             if (other_id == id || is_alike(other_group, group)) ids.push_back(other_id);
-        printed.insert(ids.begin(), ids.end());
+        printed.insert_range(ids);
         const Exemption& first = group.example;
         text += printable(fmt::format("exempt in {} of {} runs: {}, first with {}{}, because {}",
                                       group.runs, tally.runs, fmt::join(ids, ", "),

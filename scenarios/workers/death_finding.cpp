@@ -32,7 +32,7 @@ std::string activity_text(const Activity& activity) {
     std::string call(activity.call.view());
     if (call == "start") return fmt::format(" while {} started", server);
     if (call == "end_of_save") return fmt::format(" while {} handled the end of a save", server);
-    std::replace(call.begin(), call.end(), '_', ' ');
+    std::ranges::replace(call, '_', ' ');
     const bool starts_with_vowel = call.find_first_of("aeio") == 0;
     const std::string sender = activity.peer == nobody ? "" : " from " + name_of(activity.peer);
     return fmt::format(" while {} handled {} {}{}", server, starts_with_vowel ? "an" : "a", call,

@@ -55,7 +55,7 @@ std::optional<Death::Cause> HangWatch::hang(pid_t process, const volatile Activi
     if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
         return Death::Cause::hang;
-    if (std::all_of(programs.processes.begin(), programs.processes.end(), is_asleep))
+    if (std::ranges::all_of(programs.processes, is_asleep))
         idle_ += std::min(since_check, longest_interval);
     if (idle_ >= limits.idle) return Death::Cause::sleep;
     return std::nullopt;

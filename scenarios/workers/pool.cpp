@@ -97,8 +97,8 @@ void Pool::skip(std::size_t scenario) {
 }
 
 std::size_t Pool::running() const {
-    return static_cast<std::size_t>(std::count_if(
-        batches_.begin(), batches_.end(), [](const Batch& batch) { return !batch.is_complete; }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(batches_, [](const Batch& batch) { return !batch.is_complete; }));
 }
 
 std::size_t Pool::jobs() const {

@@ -151,7 +151,7 @@ void note_stack_at_crash(CrashStack& stack) {
     handler_stack.ss_size = handler_memory.size();
     ::sigaltstack(&handler_stack, nullptr);
     for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) {
-        struct sigaction action {};
+        struct sigaction action{};
         if (::sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) continue;
         action.sa_handler = on_fatal_signal;
         action.sa_flags = static_cast<int>(SA_ONSTACK | SA_RESETHAND);

@@ -83,7 +83,7 @@ class Writer {
         u32(static_cast<std::uint32_t>(v.size()));
         raw(v);
     }
-    void raw(ByteView v) { out_.insert(out_.end(), v.begin(), v.end()); }
+    void raw(ByteView v) { out_.append_range(v); }
 
   private:
     template <class Word>
@@ -180,7 +180,7 @@ inline FixedWriter appending(std::size_t size, Bytes& out) {
 inline void overwrite(Bytes& buffer, ByteView bytes) {
     if (buffer.capacity() == 0) buffer.reserve(200);
     buffer.clear();
-    buffer.insert(buffer.end(), bytes.begin(), bytes.end());
+    buffer.append_range(bytes);
 }
 
 // Reads one word after the other. REQUIRES: the buffer still has enough bytes for each.

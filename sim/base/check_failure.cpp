@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/base/check.hpp"
+
 namespace whitewater {
 
 namespace {
@@ -38,8 +40,12 @@ std::string project_path(const char* file) {
     return std::string(path);
 }
 
-void check_failed(const char* file, int line, const char* sentence) {
-    throw CheckFailure(project_path(file), line, sentence);
+void check_failed(const char* file, int line, const char* condition) {
+    throw CheckFailure(project_path(file), line, condition);
+}
+
+void check_failed(const char* sentence, std::source_location caller) {
+    check_failed(caller.file_name(), static_cast<int>(caller.line()), sentence);
 }
 
 }  // namespace whitewater

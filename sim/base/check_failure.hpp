@@ -1,6 +1,7 @@
 // CheckFailure: the exception that a failed CHECK throws.
 #pragma once
 
+#include <source_location>
 #include <stdexcept>
 #include <string>
 
@@ -34,6 +35,7 @@ std::string project_path(const char* file);
 
 // Throws a CheckFailure. Headers that are installed call this, because CHECK would be a macro in
 // the code of their users.
-[[noreturn, gnu::cold]] void check_failed(const char* file, int line, const char* sentence);
+[[noreturn, gnu::cold]] void check_failed(
+    const char* sentence, std::source_location caller = std::source_location::current());
 
 }  // namespace whitewater

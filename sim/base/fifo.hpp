@@ -39,9 +39,7 @@ class Fifo {
 
     void push_back(const T& element) { elements_.push_back(element); }
     void push_back(T&& element) { elements_.push_back(std::move(element)); }
-    void append(std::span<const T> added) {
-        elements_.insert(elements_.end(), added.begin(), added.end());
-    }
+    void append(std::span<const T> added) { elements_.append_range(added); }
     // REQUIRES: !empty().
     void pop_back() { elements_.pop_back(); }
     // Removes the first `count` elements. REQUIRES: count <= size().

@@ -3,7 +3,6 @@
 
 #include <bit>
 #include <cstddef>
-#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -18,23 +17,22 @@ class Paged {
     // Visits the elements in order. Elements added after end() was called aren't visited.
     class Iterator {
       public:
-        using iterator_category = std::input_iterator_tag;
         using value_type = T;
         using difference_type = std::ptrdiff_t;
-        using pointer = const T*;
-        using reference = const T&;
 
+        Iterator() = default;
         Iterator(const Paged& of, std::size_t at) : of_(&of), at_(at) {}
         const T& operator*() const { return (*of_)[at_]; }
         Iterator& operator++() {
             ++at_;
             return *this;
         }
+        void operator++(int) { ++at_; }
         bool operator==(const Iterator&) const = default;
 
       private:
-        const Paged* of_;
-        std::size_t at_;
+        const Paged* of_ = nullptr;
+        std::size_t at_ = 0;
     };
 
     std::size_t size() const {

@@ -22,7 +22,7 @@ struct Range {
 
     // Returns the only value in the range. REQUIRES: min == max.
     T value() const {
-        if (min != max) check_failed(__FILE__, __LINE__, "this range has several values");
+        if (min != max) check_failed("this range has several values");
         return min;
     }
 

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>  // callers format Diagnostic::message
 
+#include <expected>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "sim/base/check_failure.hpp"
@@ -34,29 +34,19 @@ struct Diagnostic {
 // if there is a source line, and then the hints.
 std::string to_text(const Diagnostic& diagnostic);
 
-// A value of T, or at least one diagnostic.
+// A value of T, or at least one diagnostic. Unlike its base, it converts from the diagnostics, so
+// that a function can return them without naming its own type or std::unexpected.
 template <class T>
-class [[nodiscard]] Result {
+class [[nodiscard]] Result : public std::expected<T, std::vector<Diagnostic>> {
   public:
-    Result(T value) : state_(std::move(value)) {}
-    Result(Diagnostic error) : state_(std::vector<Diagnostic>{std::move(error)}) {}
-    Result(std::vector<Diagnostic> errors) : state_(std::move(errors)) {
-        if (std::get<1>(state_).empty())
-            check_failed(__FILE__, __LINE__, "an error Result needs a diagnostic");
+    using std::expected<T, std::vector<Diagnostic>>::expected;
+    Result(Diagnostic error) : Result(std::vector<Diagnostic>{std::move(error)}) {}
+    Result(std::vector<Diagnostic> errors) : Result(std::unexpect, std::move(errors)) {
+        if (this->error().empty()) check_failed("an error Result needs a diagnostic");
     }
 
-    bool is_ok() const { return state_.index() == 0; }
-    explicit operator bool() const { return is_ok(); }
-
-    // REQUIRES: is_ok().
-    T& value() { return std::get<0>(state_); }
-    const T& value() const { return std::get<0>(state_); }
-
-    // Returns the mistakes in the order of the input. REQUIRES: !is_ok().
-    const std::vector<Diagnostic>& errors() const { return std::get<1>(state_); }
-
-  private:
-    std::variant<T, std::vector<Diagnostic>> state_;
+    // Returns the mistakes in the order of the input. REQUIRES: !has_value().
+    const std::vector<Diagnostic>& errors() const { return this->error(); }
 };
 
 // Returns a mistake in an option, or in a file as a whole.

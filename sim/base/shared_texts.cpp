@@ -77,7 +77,7 @@ std::string_view SharedTexts::copy(std::string_view text) {
         free_size_ = block_size;
     }
     char* const kept = free_;
-    std::copy(text.begin(), text.end(), kept);
+    std::ranges::copy(text, kept);
     free_ += text.size();
     free_size_ -= text.size();
     return {kept, text.size()};

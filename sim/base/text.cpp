@@ -83,7 +83,7 @@ Result<std::string_view> plain_text_in(std::string_view bytes, const std::string
     const std::string_view before = bytes.substr(0, offset);
     const char* const advice =
         offset < bytes.find('\n') ? "unpack it if it is compressed, or " : "";
-    return Diagnostic{{file, 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n'))},
+    return Diagnostic{{file, 1 + static_cast<int>(std::ranges::count(before, '\n'))},
                       fmt::format("this file is not UTF-8 text: byte {} is 0x{:02X}; {}save it as "
                                   "UTF-8",
                                   offset + 1, static_cast<unsigned char>(bytes[offset]), advice),
@@ -133,7 +133,7 @@ std::uint32_t code_point(std::string_view character) {
 }
 
 std::size_t count_characters(std::string_view text) {
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), starts_character));
+    return static_cast<std::size_t>(std::ranges::count_if(text, starts_character));
 }
 
 std::string_view first_characters(std::string_view text, std::size_t count) {
@@ -184,8 +184,7 @@ bool controls_terminal(std::string_view character) {
 }
 
 std::string printable(std::string_view text) {
-    const bool is_plain =
-        std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c < '\x7F'; });
+    const bool is_plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c < '\x7F'; });
     if (is_plain) return std::string(text);
     const bool is_text = is_utf8(text);
     std::string result;

@@ -130,13 +130,13 @@ inline std::string without_digits(std::string_view line) {
 }
 
 inline bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
-    return std::any_of(parts.begin(), parts.end(),
-                       [text](std::string_view part) { return text.contains(part); });
+    return std::ranges::any_of(parts,
+                               [text](std::string_view part) { return text.contains(part); });
 }
 
 inline bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> parts) {
-    return std::any_of(parts.begin(), parts.end(),
-                       [text](std::string_view part) { return text.starts_with(part); });
+    return std::ranges::any_of(parts,
+                               [text](std::string_view part) { return text.starts_with(part); });
 }
 
 }  // namespace whitewater

@@ -22,7 +22,7 @@ std::vector<OneWayLink> choose_links(NodeSet nodes, std::uint64_t count, Key key
         for (const NodeId to : nodes)
             if (from != to)
                 ranked.emplace_back(key.with(from.value).with(to.value).bits(), from, to);
-    std::sort(ranked.begin(), ranked.end());
+    std::ranges::sort(ranked);
     std::vector<OneWayLink> chosen;
     for (const auto& [bits, from, to] : ranked)
         if (chosen.size() < count) chosen.push_back({NodeSet::of(from), NodeSet::of(to)});
@@ -135,7 +135,7 @@ std::vector<Fault> ChaosDraw::draw_faults(const ChaosPartition& chaos) const {
 NodeSet choose_nodes(NodeSet nodes, std::uint64_t count, Key key) {
     std::vector<std::pair<std::uint64_t, NodeId>> ranked;
     for (const NodeId id : nodes) ranked.emplace_back(key.with(id.value).bits(), id);
-    std::sort(ranked.begin(), ranked.end());
+    std::ranges::sort(ranked);
     NodeSet chosen;
     for (std::size_t i = 0; i < ranked.size() && i < count; ++i) chosen.insert(ranked[i].second);
     return chosen;

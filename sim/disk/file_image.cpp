@@ -32,7 +32,7 @@ Bytes FileImage::bytes() const {
     for (const std::unique_ptr<Page>& page : pages_) {
         const ByteView part =
             ByteView(*page).subspan(from, std::min(page_size - from, total - all.size()));
-        all.insert(all.end(), part.begin(), part.end());
+        all.append_range(part);
         from = 0;
     }
     return all;

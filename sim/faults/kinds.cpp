@@ -54,7 +54,7 @@ template <class Variant>
 const FaultRow& find_row(const Variant& fault) {
     const Variant plain =
         std::visit([](const auto& one) { return Variant(without_amounts(one)); }, fault);
-    const auto row = std::find_if(fault_rows.begin(), fault_rows.end(), [&](const FaultRow& each) {
+    const auto row = std::ranges::find_if(fault_rows, [&](const FaultRow& each) {
         const auto* what = std::get_if<Variant>(&each.what);
         return what != nullptr && what->index() == plain.index() && *what == plain;
     });

@@ -81,7 +81,7 @@ bool Network::ActiveFault::acts_on(const OnLinks& on, const MessageInTransit& me
 }
 
 bool Network::ActiveFault::is_released(std::uint8_t kind, NodeId from, NodeId to) const {
-    return std::any_of(released.begin(), released.end(), [&](const Release& release) {
+    return std::ranges::any_of(released, [&](const Release& release) {
         return covers(release, kind, NodeSet::of(from), NodeSet::of(to));
     });
 }
@@ -99,7 +99,7 @@ bool Network::ActiveFault::is_void() const {
     }
     const auto& on = std::get<OnLinks>(fault);
     return (on.from - healed).is_empty() || (on.to - healed).is_empty() ||
-           std::any_of(released.begin(), released.end(), [&on](const Release& release) {
+           std::ranges::any_of(released, [&on](const Release& release) {
                return covers(release, on.message_kind, on.from, on.to);
            });
 }
@@ -142,9 +142,7 @@ void Network::end_where(Condition condition, Change& change) {
     for (const auto& active : active_faults_)
         if (condition(*active)) change.ended.push_back({active->ordinal, active->matched});
     const auto holder_ended = [&](const Held& held) {
-        const auto ended = std::lower_bound(
-            change.ended.begin(), change.ended.end(), held.holder,
-            [](const Ended& e, std::uint64_t ordinal) { return e.ordinal < ordinal; });
+        const auto ended = std::ranges::lower_bound(change.ended, held.holder, {}, &Ended::ordinal);
         return ended != change.ended.end() && ended->ordinal == held.holder;
     };
     free_held(holder_ended, change);

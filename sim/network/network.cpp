@@ -2,6 +2,7 @@
 #include "sim/network/network.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/network/faults.hpp"
 
@@ -13,7 +14,7 @@ namespace {
 enum class Draw : std::uint64_t { loss = 1, reorder, duplicate, copy_latency, damage };
 
 Key for_draw(Key message, Draw draw) {
-    return message.with(static_cast<std::uint64_t>(draw));
+    return message.with(std::to_underlying(draw));
 }
 
 // Skips the draw if the probability is zero, which is common.
@@ -45,7 +46,7 @@ std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to, ReplyAnsw
     if (to.value >= links_[from.value].size()) return 0;
     const std::vector<Traffic>& kinds = links_[from.value][to.value].kinds;
     const auto count = [answer](const Traffic& traffic) {
-        if (answer != ReplyAnswer::any) return traffic.sent[static_cast<std::size_t>(answer)];
+        if (answer != ReplyAnswer::any) return traffic.sent[std::to_underlying(answer)];
         return traffic.sent[0] + traffic.sent[1] + traffic.sent[2];
     };
     if (kind != any_kind) return kind < kinds.size() ? count(kinds[kind]) : 0;
@@ -75,7 +76,7 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     std::vector<Link>& row = links_[from.value];
     const bool is_open = to.value < row.size() && label.kind < row[to.value].kinds.size();
     Link& on = is_open ? row[to.value] : open_link(from, to, label.kind);
-    ++on.kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
+    ++on.kinds[label.kind].sent[std::to_underlying(label.answer)];
     return decide_fate(from, to, label, now);
 }
 

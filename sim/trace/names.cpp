@@ -83,8 +83,7 @@ const WordList* Names::list_named(const std::string& name) const {
 }
 
 Names::Column Names::column(const std::string& name, const char* plain_key) const {
-    const bool is_reserved =
-        std::find(reserved_keys.begin(), reserved_keys.end(), name) != reserved_keys.end();
+    const bool is_reserved = std::ranges::contains(reserved_keys, name);
     return {is_usable(name) && !is_reserved ? name : plain_key, !name.empty(), list_named(name)};
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/trace/trace.hpp"
@@ -46,7 +47,7 @@ class Names {
         Column b;
         std::bitset<256> details{};  // by key: those of the schema whose names no column has
 
-        bool may_have(DetailKey key) const { return details[static_cast<std::size_t>(key)]; }
+        bool may_have(DetailKey key) const { return details[std::to_underlying(key)]; }
     };
 
     struct DetailNames {
@@ -60,8 +61,8 @@ class Names {
     Names(const Names&) = delete;
     Names& operator=(const Names&) = delete;
 
-    const KindNames& of(Kind kind) const { return rows_[static_cast<std::size_t>(kind)]; }
-    const DetailNames& of(DetailKey key) const { return details_[static_cast<std::size_t>(key)]; }
+    const KindNames& of(Kind kind) const { return rows_[std::to_underlying(kind)]; }
+    const DetailNames& of(DetailKey key) const { return details_[std::to_underlying(key)]; }
     const WordList& details() const { return detail_keys_; }
     const WordList& kinds() const { return kinds_; }
     const WordList& fields() const { return fields_; }

@@ -2,6 +2,7 @@
 #include "sim/trace/trace.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/shared_texts.hpp"
 #include "sim/base/text.hpp"
@@ -19,8 +20,7 @@ Seq Recorder::record(Record&& record, Details details, std::string_view words) {
     record.seq = ++last_;
     fold(record, {});
     for (const Detail& detail : details)
-        fingerprint_ =
-            mix(mix(fingerprint_ + static_cast<std::uint8_t>(detail.key)) ^ detail.value);
+        fingerprint_ = mix(mix(fingerprint_ + std::to_underlying(detail.key)) ^ detail.value);
     if (sink_ == nullptr) return last_;
     pass_on(record, words);
     annotate(details);
@@ -29,7 +29,7 @@ Seq Recorder::record(Record&& record, Details details, std::string_view words) {
 
 void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const {
     std::erase_if(schema.details, [this](const Schema::DetailRow& row) {
-        return !used_keys_[static_cast<std::size_t>(row.key)];
+        return !used_keys_[std::to_underlying(row.key)];
     });
     if (used_labels_.lower_bound({Kind::file_call, 0}) ==
         used_labels_.lower_bound({Kind::file_damaged, 0})) {
@@ -44,7 +44,7 @@ void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const
         std::erase_if(schema.labels, [](const auto& list) { return list.name == "damage"; });
     }
     for (Schema::LabelList& list : schema.labels) {
-        if (std::find(lists.begin(), lists.end(), list.name) == lists.end()) continue;
+        if (!std::ranges::contains(lists, list.name)) continue;
         std::vector<std::string> kept;
         for (const Schema::KindRow& row : schema.kinds)
             for (const auto& [kind, label] : used_labels_) {
@@ -58,8 +58,8 @@ void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const
 }
 
 Details Trace::details_of(Seq seq) const {
-    const auto first = std::partition_point(details.begin(), details.end(),
-                                            [seq](const Detail& each) { return each.seq < seq; });
+    const auto first =
+        std::ranges::partition_point(details, [seq](const Detail& each) { return each.seq < seq; });
     const auto is_later = [seq](const Detail& each) { return each.seq > seq; };
     const auto end = std::find_if(first, details.end(), is_later);
     return first == end ? Details() : Details({&*first, static_cast<std::size_t>(end - first)});
@@ -121,7 +121,7 @@ Schema simulator_schema() {
     for (const auto cause : {DropCause::loss, DropCause::cut, DropCause::down, DropCause::rule})
         drops.words.emplace_back(name_of(cause));
     Schema::LabelList styles{"crash_style", {}};
-    for (std::uint8_t style = 0; style <= static_cast<std::uint8_t>(CrashStyle::stopped); ++style)
+    for (std::uint8_t style = 0; style <= std::to_underlying(CrashStyle::stopped); ++style)
         styles.words.emplace_back(name_of(static_cast<CrashStyle>(style)));
     Schema::LabelList faults{"fault", {}};
     for (const FaultRow& row : fault_rows) faults.words.emplace_back(row.label);
@@ -156,8 +156,8 @@ Schema simulator_schema() {
 }
 
 std::string_view Trace::text_of(Seq seq) const {
-    const auto found = std::partition_point(texts.begin(), texts.end(),
-                                            [seq](const TextOf& text) { return text.seq < seq; });
+    const auto found =
+        std::ranges::partition_point(texts, [seq](const TextOf& text) { return text.seq < seq; });
     return found == texts.end() || found->seq != seq ? std::string_view() : found->text;
 }
 
@@ -165,7 +165,7 @@ std::string_view Trace::text_of(Seq seq) const {
 
 std::span<const Detail> Details::with(DetailKey key) const {
     const auto has_key = [key](const Detail& detail) { return detail.key == key; };
-    const auto first = std::find_if(all_.begin(), all_.end(), has_key);
+    const auto first = std::ranges::find_if(all_, has_key);
     return {first, std::find_if_not(first, all_.end(), has_key)};
 }
 

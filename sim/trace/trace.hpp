@@ -257,8 +257,7 @@ class Recorder {
     // the content of a message does, because they stay out of the fingerprint.
     void annotate(Details details) {
         if (sink_ == nullptr || details.is_empty()) return;
-        for (const Detail& detail : details)
-            used_keys_[static_cast<std::size_t>(detail.key)] = true;
+        for (const Detail& detail : details) used_keys_[std::to_underlying(detail.key)] = true;
         sink_->on_details(details);
     }
 
@@ -316,7 +315,7 @@ class Recorder {
 // path. Inlining drops the fields that an event leaves empty.
 [[gnu::always_inline]] inline void Recorder::fold(const Record& record, std::string_view text) {
     const std::uint64_t what =
-        std::uint64_t{static_cast<std::uint8_t>(record.kind)} | std::uint64_t{record.label} << 8 |
+        std::uint64_t{std::to_underlying(record.kind)} | std::uint64_t{record.label} << 8 |
         std::uint64_t{record.node.value} << 16 | std::uint64_t{record.peer.value} << 40;
     std::uint64_t sum = what * 0x9E3779B97F4A7C15U;
     sum += std::rotl(static_cast<std::uint64_t>(record.time.us) * 0xC2B2AE3D27D4EB4FU, 29);

@@ -48,9 +48,7 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
 
 [[gnu::noinline]] void World::State::crash_in_stall(const Event& event) {
     Host& host = *hosts[event.node];
-    const auto found =
-        std::find_if(host.pending_crashes.begin(), host.pending_crashes.end(),
-                     [&](const PendingCrash& each) { return each.ordinal == event.stamp; });
+    const auto found = std::ranges::find(host.pending_crashes, event.stamp, &PendingCrash::ordinal);
     if (found == host.pending_crashes.end()) return;  // it was called off
     const PendingCrash due = *found;
     host.pending_crashes.erase(found);
@@ -225,7 +223,7 @@ void SimulatedMachine::stall(Duration lasting) {
 
 void SimulatedMachine::set_farewell(std::uint8_t kind, ByteView bytes) {
     host_.farewell_kind = kind;
-    host_.farewell.assign(bytes.begin(), bytes.end());
+    host_.farewell.assign_range(bytes);
 }
 
 void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {

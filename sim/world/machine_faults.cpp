@@ -185,9 +185,7 @@ void World::State::undo(const MachineFault& fault, Host& host, std::uint64_t ord
 }
 
 Seq World::State::fail(Host& host, StateMachineCall call) {
-    const auto found =
-        std::find_if(host.pending_failures.begin(), host.pending_failures.end(),
-                     [call](const PendingFailure& failure) { return failure.call == call; });
+    const auto found = std::ranges::find(host.pending_failures, call, &PendingFailure::call);
     if (found == host.pending_failures.end() || !host.is_up) return 0;
     const Seq injected = active_faults.at(found->ordinal).on;
     ++fired[found->ordinal - 1];
@@ -228,7 +226,7 @@ bool SimulatedMachine::reboots_for(StateMachineCall call) {
 
 bool SimulatedMachine::is_disk_full() const {
     const std::vector<DiskFault>& faults = host_.disk_faults;
-    return std::any_of(faults.begin(), faults.end(), [](const DiskFault& active) {
+    return std::ranges::any_of(faults, [](const DiskFault& active) {
         return std::holds_alternative<DiskFull>(active.fault);
     });
 }
@@ -238,8 +236,7 @@ bool SimulatedMachine::is_disk_full() const {
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         return fails != nullptr && fails->operation == operation && fails->files.is_empty();
     };
-    const auto found =
-        std::find_if(host.disk_faults.begin(), host.disk_faults.end(), hits_whole_disk);
+    const auto found = std::ranges::find_if(host.disk_faults, hits_whole_disk);
     if (found == host.disk_faults.end()) return false;
     use_fault(host, found);
     return true;
@@ -290,9 +287,9 @@ void World::State::mend_disk(Host& host) {
 }
 
 void World::State::restart_if_repaired(Host& host) {
-    const bool works = std::all_of(
-        host.disk_faults.begin(), host.disk_faults.end(),
-        [](const DiskFault& each) { return std::holds_alternative<DiskSlow>(each.fault); });
+    const bool works = std::ranges::all_of(host.disk_faults, [](const DiskFault& each) {
+        return std::holds_alternative<DiskSlow>(each.fault);
+    });
     host.is_repaired = works;
     if (host.awaits_repair && works) boot(host);
 }

@@ -1,5 +1,6 @@
 // Starts, crashes, pauses, and resumes machines, and manages their clocks and timers.
 #include <algorithm>
+#include <utility>
 
 #include "sim/disk/file_system/file_record.hpp"
 #include "sim/world/world_state.hpp"
@@ -34,7 +35,7 @@ void World::State::boot(Host& host) {
 
 void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     const NodeId id = host.machine.id();
-    const auto label = static_cast<std::uint8_t>(style);
+    const auto label = std::to_underlying(style);
     host.has_lost_power = is_power_loss(style);
     host.has_stopped_cleanly = style == CrashStyle::stopped && host.disk_error == 0;
     if (!host.has_lost_power) send_farewell(host);

@@ -270,7 +270,7 @@ struct World::State : Timeline {
     // -- Machines up and down (world_machines.cpp) ------------------------------------------------
     Host& host(NodeId id) const {
         if (!machines.contains(id)) [[unlikely]]
-            check_failed(__FILE__, __LINE__, "there is no such machine");
+            check_failed("there is no such machine");
         return *hosts[id.value];
     }
     void first_boot(Host& host, std::span<const Bytes> files);

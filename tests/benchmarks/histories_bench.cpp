@@ -50,7 +50,7 @@ const bool logs_are_registered = [] {
     register_logs("generated_register", generated_register_logs());
     register_logs("generated_store", generated_store_logs());
     const Result<std::vector<KnownLog>> recorded = recorded_logs();
-    CHECK(recorded.is_ok(), "{}", to_text(recorded.errors().front()));
+    CHECK(recorded.has_value(), "{}", to_text(recorded.errors().front()));
     register_logs("recorded", recorded.value());
     return true;
 }();

@@ -91,8 +91,7 @@ Disk written(std::uint64_t entries) {
             const ByteView bytes = effects.view(piece.bytes);
             Bytes& file = piece.file == raft::FileId::log ? disk.log : disk.meta;
             file.resize(std::max<std::size_t>(file.size(), piece.offset + bytes.size()));
-            std::copy(bytes.begin(), bytes.end(),
-                      file.begin() + static_cast<std::ptrdiff_t>(piece.offset));
+            std::ranges::copy(bytes, file.begin() + static_cast<std::ptrdiff_t>(piece.offset));
         }
     }
     return disk;

@@ -24,7 +24,7 @@ std::string library_file(const char* name) {
 
 scenarios::Scenario parsed(const std::string& text, const std::string& name) {
     const Result<scenarios::Scenario> scenario = scenarios::parse(text, name);
-    CHECK(scenario.is_ok(), "{} does not parse", name);
+    CHECK(scenario.has_value(), "{} does not parse", name);
     return scenario.value();
 }
 

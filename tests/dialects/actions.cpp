@@ -35,7 +35,7 @@ void Server::run(const Event& event) {
         outbox_.add(send);
     }
     if (output_.restore) must_restore_ = true;
-    reads_.insert(reads_.end(), output_.reads.begin(), output_.reads.end());
+    reads_.append_range(output_.reads);
 }
 
 // A library with threads sets its term first. It may then be interrupted, or wait for the save of

@@ -128,8 +128,8 @@ TEST(Exceptions, EachAppliesSomewhere) {
     const std::vector<Dialect> all = all_dialects();
     for (const Exception& exception : exceptions()) {
         EXPECT_TRUE(bugs::is_known(exception.bug)) << exception.bug;
-        EXPECT_TRUE(std::any_of(
-            all.begin(), all.end(),
+        EXPECT_TRUE(std::ranges::any_of(
+            all,
             [&](Dialect dialect) { return exception_for(exception.bug, dialect) == &exception; }))
             << exception.bug << ": " << exception.reason;
     }

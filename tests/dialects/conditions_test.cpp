@@ -23,8 +23,8 @@ void expect_found(Dialect correct, Habit mistake, const std::string& id, const s
         ASSERT_EQ(alarm_of(scenario, run(scenario)), "");
         speak(wrong);
         const scenarios::RunResult result = run(scenario);
-        is_found = std::any_of(result.findings.begin(), result.findings.end(),
-                               [&](const auto& finding) { return finding.id.starts_with(id); });
+        is_found = std::ranges::any_of(
+            result.findings, [&](const auto& finding) { return finding.id.starts_with(id); });
         if (others.empty()) others = alarm_of(scenario, result);
     }
     EXPECT_TRUE(is_found) << name_of(wrong) << " never has " << id << "\n" << others;

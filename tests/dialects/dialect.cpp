@@ -153,7 +153,7 @@ std::optional<Dialect> dialect_named(std::string_view name) {
     while (!name.empty() && name != "plain") {
         const std::string_view word = name.substr(0, name.find('+'));
         const auto position =
-            static_cast<std::size_t>(std::find(names.begin(), names.end(), word) - names.begin());
+            static_cast<std::size_t>(std::ranges::find(names, word) - names.begin());
         if (position == names.size()) return std::nullopt;
         dialect.add(static_cast<Habit>(position));
         name.remove_prefix(std::min(name.size(), word.size() + 1));
@@ -188,7 +188,7 @@ Dialect random_mixture(std::uint64_t seed) {
     if (chance(key, Ratio::percent(50))) mixture.add(blocking_saves);
     // The first of two habits in conflict wins. So each must be the first in some mixtures.
     std::vector<Habit> habits = all_habits();
-    if (chance(key.with("order"), Ratio::percent(50))) std::reverse(habits.begin(), habits.end());
+    if (chance(key.with("order"), Ratio::percent(50))) std::ranges::reverse(habits);
     for (const Habit habit : habits) {
         // These two rule out changes of members, where most of the others show.
         const Ratio often =

@@ -72,7 +72,7 @@ TEST_P(Dialects, CanBeMadeTheLeader) {
 
 INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), [](const auto& test) {
     std::string name = name_of(test.param);
-    std::replace(name.begin(), name.end(), '+', '_');
+    std::ranges::replace(name, '+', '_');
     return name;
 });
 
@@ -80,8 +80,7 @@ INSTANTIATE_TEST_SUITE_P(Each, Dialects, ::testing::ValuesIn(all_dialects()), []
 TEST(ALateSwitch, NeedNotSurviveTheLossOfAVoterThatIsStillInUse) {
     speak({switches_when_applied});
     const std::string said = exemptions_of("nodes 2\nremove n1\nwait 2s\nwipe n1\ncrash n2\n");
-    EXPECT_NE(said.find("no majority has intact disks in the one in use"), std::string::npos)
-        << said;
+    EXPECT_TRUE(said.contains("no majority has intact disks in the one in use")) << said;
 }
 
 // Each server applies a change, and takes a snapshot in the same call. So the first snapshot with
@@ -91,7 +90,7 @@ TEST(ALateSwitch, MayShowItsMembersInASnapshotFirst) {
     const std::string said = exemptions_of(
         "nodes 3\nspares 1\nraft snapshot-every 1\nelect n1\nadd n4\n"
         "await members = n1 n2 n3 n4 within 2s\nremove n2\nwait 1s\n");
-    EXPECT_EQ(said.find("snapshot_members"), std::string::npos) << said;
+    EXPECT_FALSE(said.contains("snapshot_members")) << said;
 }
 
 // n2 and n3 are a majority of the new voters. But n3 has the best log, and still counts four
@@ -132,7 +131,7 @@ raft snapshot-every 5 keep 1 chunk 1B
 remove n3
 add n4
 )");
-    EXPECT_NE(said.find("recovery.removed_server"), std::string::npos) << said;
+    EXPECT_TRUE(said.contains("recovery.removed_server")) << said;
 }
 
 // n4 and n5 still count n3 as one of five, and an empty n3 would elect them.

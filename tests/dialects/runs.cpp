@@ -46,8 +46,7 @@ std::vector<Scenario> library() {
     std::vector<Scenario> all;
     for (const std::string& file : files) {
         auto scenario = adapted(testing::read_project_file("scenarios/library/" + file), file);
-        if (scenario && std::find(all.begin(), all.end(), *scenario) == all.end())
-            all.push_back(std::move(*scenario));
+        if (scenario && !std::ranges::contains(all, *scenario)) all.push_back(std::move(*scenario));
     }
     return all;
 }

@@ -48,7 +48,7 @@ void wrap(ww_entry& entry, Bytes& room) {
     const ByteView command = view_of(entry.data);
     const auto size = static_cast<std::uint32_t>(1 + entry.term % 4);
     room.resize(size);
-    room.insert(room.end(), command.begin(), command.end());
+    room.append_range(command);
     entry = {entry.term, WW_WRAPPED_COMMAND, size, bytes_of(room)};
 }
 
@@ -137,7 +137,7 @@ Saves::Saves(ww_harness* harness, const Raft& raft, const Configuration& first, 
 
 std::uint64_t Saves::id_of(Token token) const {
     if (has(blocking_saves) || token == Token{}) return 0;
-    const auto holder = std::lower_bound(written_.begin(), written_.end(), token);
+    const auto holder = std::ranges::lower_bound(written_, token);
     return ((holder == written_.end() ? token : *holder).value + 1) * most_parts - 1;
 }
 

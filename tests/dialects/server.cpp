@@ -158,7 +158,7 @@ void Server::propose(std::uint64_t id, ByteView command) {
     if (leader == nobody || leader == settings_.self || !shows(forwards_writes))
         return harness_->refuse(harness_, id, leader.value);
     Bytes bytes(as_bytes(forwarded).begin(), as_bytes(forwarded).end());
-    bytes.insert(bytes.end(), command.begin(), command.end());
+    bytes.append_range(command);
     outbox_.add_plain(leader, std::move(bytes));
 }
 

@@ -106,7 +106,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     std::vector<linearizability::NamedText> files = {{text.substr(0, second), fuzz::file}};
     if (second != std::string_view::npos) files.push_back({text.substr(second + 1), fuzz::file});
     linearizability::Renamings renamings;
-    if (text.find("Op") != std::string_view::npos)
+    if (text.contains("Op"))
         renamings = {{"op", "Op"}, {"get", "0"}, {"put", "1"}, {"group", "shard"}};
     const auto log = linearizability::read_logs(files, std::nullopt, renamings);
     if (log)

@@ -15,6 +15,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     if (files.empty()) return 0;
     const Result<tools::MergedTrace> merged = tools::merge_journals(files, Time::never());
-    if (merged) CHECK(sim::from_binary(sim::to_binary(merged.value().trace), "merged").is_ok());
+    if (merged) CHECK(sim::from_binary(sim::to_binary(merged.value().trace), "merged").has_value());
     return 0;
 }

@@ -84,7 +84,7 @@ void add_scenario(const Corpus& corpus, const fs::path& file) {
     const std::string text = contents_of(file);
     corpus.add("parser", name, text);
     const auto scenario = scenarios::parse(text, file.filename().string());
-    CHECK(scenario.is_ok(), "{}", to_text(scenario.errors().front()));
+    CHECK(scenario.has_value(), "{}", to_text(scenario.errors().front()));
     const bool is_broken =
         scenario.value().setup.mutation.has_value();  // these are many and similar
     if (is_broken || !scenarios::missing_features(scenario.value()).empty()) return;

@@ -12,7 +12,7 @@ namespace whitewater::fuzz {
 inline void overwrite(Bytes& file, std::uint64_t offset, ByteView bytes) {
     const auto begin = static_cast<std::size_t>(offset);
     file.resize(std::max(file.size(), begin + bytes.size()));
-    std::copy(bytes.begin(), bytes.end(), file.begin() + static_cast<std::ptrdiff_t>(begin));
+    std::ranges::copy(bytes, file.begin() + static_cast<std::ptrdiff_t>(begin));
 }
 
 }  // namespace whitewater::fuzz

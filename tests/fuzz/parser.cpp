@@ -15,8 +15,7 @@ constexpr const char* file = "fuzzed.scenario";
 
 // Checks that each error has a message, and that errors are in the order of the text.
 void check_errors(const std::vector<Diagnostic>& errors, std::string_view text) {
-    const auto lines =
-        1 + std::count(text.begin(), text.end(), '\n') + std::count(text.begin(), text.end(), '\r');
+    const auto lines = 1 + std::ranges::count(text, '\n') + std::ranges::count(text, '\r');
     int line_before = 0;
     CHECK(errors.size() <= 21);
     for (const Diagnostic& error : errors) {
@@ -31,7 +30,7 @@ void check_errors(const std::vector<Diagnostic>& errors, std::string_view text) 
 void check_printing(const Scenario& scenario) {
     const std::string printed = print(scenario);
     const Result<Scenario> again = parse(printed, file);
-    CHECK(again.is_ok(), "{}the printed scenario does not parse:\n{}",
+    CHECK(again.has_value(), "{}the printed scenario does not parse:\n{}",
           to_text(again.errors().front()), printed);
     CHECK(again.value() == scenario, "the printed scenario differs from the original:\n{}",
           printed);

@@ -29,7 +29,7 @@ std::vector<fs::path> inputs(const std::vector<std::string>& words) {
         for (const fs::directory_entry& entry : fs::directory_iterator(path))
             files.push_back(entry.path());
     }
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     return files;
 }
 
@@ -54,8 +54,8 @@ bool replay(const fs::path& file) {
 
 int main(int count, char** words) {
     const std::vector<fs::path> files = inputs({words + 1, words + count});
-    const auto broken = std::count_if(files.begin(), files.end(),
-                                      [](const fs::path& file) { return !replay(file); });
+    const auto broken =
+        std::ranges::count_if(files, [](const fs::path& file) { return !replay(file); });
     fmt::print("{} inputs, {} of them broke a rule\n", files.size(), broken);
     return files.empty() || broken > 0 ? 1 : 0;
 }

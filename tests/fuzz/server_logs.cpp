@@ -12,11 +12,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     tools::is_server_log(text);
     tools::ServerLogs logs;
     tools::LogOptions options;
-    if (text.find("shard") != std::string_view::npos)
-        options.renamings = {{"group", "span.shard"}, {"leader", "won"}};
-    if (const auto problem = tools::add_server_log(text, "fuzzed.log", logs, options)) {
-        CHECK(!problem->message.empty() && problem->place.file == "fuzzed.log" &&
-              problem->place.line > 0 && problem->place.column > 0);
+    if (text.contains("shard")) options.renamings = {{"group", "span.shard"}, {"leader", "won"}};
+    if (const auto added = tools::add_server_log(text, "fuzzed.log", logs, options); !added) {
+        const Diagnostic& problem = added.errors().front();
+        CHECK(!problem.message.empty() && problem.place.file == "fuzzed.log" &&
+              problem.place.line > 0 && problem.place.column > 0);
         return 0;
     }
     for (const tools::IgnoredInLogs& each : logs.doubts)
@@ -26,7 +26,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const auto by_server = [](const tools::ServerEvent& a, const tools::ServerEvent& b) {
         return a.server > b.server;
     };
-    std::stable_sort(logs.events.begin(), logs.events.end(), by_server);
+    std::ranges::stable_sort(logs.events, by_server);
     const tools::ServerLogVerdict again = tools::judge_server_logs(logs);
     CHECK(again.findings.is_empty() == verdict.findings.is_empty());
     return 0;

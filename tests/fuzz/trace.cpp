@@ -27,11 +27,11 @@ const linearizability::SearchBudget budget{.steps = 100'000, .memory = 10'000'00
 void check_writing(const sim::Trace& trace) {
     const std::string text = sim::to_jsonl(trace);
     const Result<sim::Trace> from_text = sim::from_jsonl(text, file);
-    CHECK(from_text.is_ok(), "{}", to_text(from_text.errors().front()));
+    CHECK(from_text.has_value(), "{}", to_text(from_text.errors().front()));
     CHECK(sim::to_jsonl(from_text.value()) == text, "JSON Lines change the trace:\n{}", text);
     const Bytes bytes = sim::to_binary(trace, trace.records.size() / 2 + 1);  // two chunks
     const Result<sim::Trace> from_bytes = sim::from_binary(bytes, file);
-    CHECK(from_bytes.is_ok(), "{}", to_text(from_bytes.errors().front()));
+    CHECK(from_bytes.has_value(), "{}", to_text(from_bytes.errors().front()));
     CHECK(sim::to_jsonl(from_bytes.value()) == text, "the binary form changes the trace:\n{}",
           text);
 }
@@ -90,7 +90,7 @@ void check_exports(const sim::Trace& trace) {
         CHECK(nlohmann::json::accept(text), "this is not JSON:\n{}", text);
     }
     text.clear();
-    if (const auto refused = scenarios::write_history(trace, file, out))
+    if (!scenarios::write_history(trace, file, out))
         CHECK(text.empty(), "{} was written before it was refused", text);
 }
 

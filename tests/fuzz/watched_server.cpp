@@ -73,7 +73,7 @@ void WatchedServer::apply_effects() {
     for (const raft::FileWrite& write : effects_.writes)
         overwrite(files_[static_cast<std::size_t>(write.file)], write.offset,
                   effects_.view(write.bytes));
-    syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
+    syncs_.append_range(effects_.syncs);
 }
 
 // Skips terms that decode() refuses because they are too large.

@@ -74,14 +74,13 @@ Folders libraries_of(std::string_view path) {
     };
     Folders prefixes = {"fmt/"};
     for (const auto& [folder, further] : beyond_fmt)
-        if (path.starts_with(folder))
-            prefixes.insert(prefixes.end(), further.begin(), further.end());
+        if (path.starts_with(folder)) prefixes.append_range(further);
     return prefixes;
 }
 
 bool starts_with_any(std::string_view path, const Folders& prefixes) {
-    return std::any_of(prefixes.begin(), prefixes.end(),
-                       [&](std::string_view prefix) { return path.starts_with(prefix); });
+    return std::ranges::any_of(prefixes,
+                               [&](std::string_view prefix) { return path.starts_with(prefix); });
 }
 
 // Returns whether this standard header depends on the machine, so that no run may use it.

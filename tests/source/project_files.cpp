@@ -39,8 +39,7 @@ std::vector<SourceFile> project_files() {
                 add(fs::relative(entry->path(), root).generic_string());
         }
     }
-    std::sort(files.begin(), files.end(),
-              [](const SourceFile& a, const SourceFile& b) { return a.path < b.path; });
+    std::ranges::sort(files, {}, &SourceFile::path);
     return files;
 }
 

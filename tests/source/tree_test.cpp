@@ -21,8 +21,7 @@ std::string broken(Findings (*rule)(const SourceFile&)) {
 
 TEST(Tree, IsReadCompletely) {
     const auto holds = [](std::string_view path) {
-        return std::any_of(tree().begin(), tree().end(),
-                           [&](const SourceFile& file) { return file.path == path; });
+        return std::ranges::contains(tree(), path, &SourceFile::path);
     };
     EXPECT_TRUE(holds("sim/base/prng.cpp"));
     EXPECT_TRUE(holds("tools/whitewater/main.cpp"));

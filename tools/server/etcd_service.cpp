@@ -32,7 +32,7 @@ struct EtcdService::Request {
 // The clients of etcd retry after `unavailable` and `internal`, but not after this code.
 Status EtcdService::screen(std::string_view method) {
     if (method == status_path || method == member_list_path || method == alarm_path ||
-        std::find(kv_paths.begin(), kv_paths.end(), method) != kv_paths.end())
+        std::ranges::contains(kv_paths, method))
         return {};
     return {Code::unimplemented,
             "this server has only Range, Put, DeleteRange, Txn, Status, Alarm, and MemberList"};
@@ -42,7 +42,7 @@ void EtcdService::serve(const Call& call, const Respond& respond) {
     if (call.method == status_path) return respond({}, status());
     if (call.method == member_list_path) return respond({}, members());
     if (call.method == alarm_path) return serve_alarm(call, respond);
-    const auto* const path = std::find(kv_paths.begin(), kv_paths.end(), call.method);
+    const auto* const path = std::ranges::find(kv_paths, call.method);
     const auto method = static_cast<KvMethod>(path - kv_paths.begin());
     serve(method, call,
           [this, method, respond, began = steady_now()](const Status& status,

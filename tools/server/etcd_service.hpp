@@ -33,8 +33,7 @@ class EtcdService {
 
     void serve(KvMethod method, const Call& call, const Respond& respond);
     Status admit(const KvRequest& request, const Call& call) const;
-    void forward(
-        const Shared& request, const EventLoop::Handler& ended = [] {});
+    void forward(const Shared& request, const EventLoop::Handler& ended = [] {});
     void forward_in_turn(const Shared& request);
     void conclude(const Shared& request, const kv::Answer& answer, raft::Index index);
     void respond(const Request& request, const kv::Answer& answer) const;

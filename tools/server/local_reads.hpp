@@ -36,7 +36,7 @@ class LocalReads {
         const auto is_due = [&](const Read& read) {
             return read.deadline <= began || (store && read.after <= member_.state().applied);
         };
-        const auto due = std::find_if(waiting_.begin(), waiting_.end(), is_due);
+        const auto due = std::ranges::find_if(waiting_, is_due);
         if (due == waiting_.end()) return timer_.set_in(milliseconds(1));
         const Read read = std::move(*due);
         waiting_.erase(due);

@@ -161,7 +161,7 @@ std::string lack_of_memory(const Words& words) {
     std::uintmax_t largest = 0;
     for (std::size_t i = 1; i < words.size(); ++i) {
         std::error_code error;
-        if (std::count(outputs.begin(), outputs.end(), words[i - 1]) > 0 ||
+        if (std::ranges::contains(outputs, words[i - 1]) ||
             (words[i] != "-" && !std::filesystem::exists(words[i], error)))
             continue;
         std::uintmax_t size = std::filesystem::file_size(words[i], error);

@@ -52,8 +52,7 @@ bool Membership::follow(const raft::Observation& observation, const ServerView& 
         });
     if (observation.kind == ObservationKind::configured) {
         used_[observation.node] = observation.configuration;
-        if (std::find(ever_used_.begin(), ever_used_.end(), observation.configuration) ==
-            ever_used_.end())
+        if (!std::ranges::contains(ever_used_, observation.configuration))
             ever_used_.push_back(observation.configuration);
         // We can't read another Raft's entries, and it may switch to a configuration only once that
         // is saved. So the report of a server with the entry on disk replaces an earlier one.
@@ -115,15 +114,14 @@ bool Membership::is_quorum_in(const Configuration& configuration, NodeSet nodes)
 
 bool Membership::is_met_by(NodeSet nodes) const {
     return is_quorum_in(committed_.configuration, nodes) &&
-           std::all_of(pending_.begin(), pending_.end(),
-                       [&](const auto& change) { return is_quorum_in(change.second, nodes); });
+           std::ranges::all_of(
+               pending_, [&](const auto& change) { return is_quorum_in(change.second, nodes); });
 }
 
 bool Membership::was_ever_met_by(NodeSet nodes, NodeId voter) const {
-    return std::any_of(
-        ever_used_.begin(), ever_used_.end(), [&](const Configuration& configuration) {
-            return configuration.voters().contains(voter) && configuration.is_met_by(nodes);
-        });
+    return std::ranges::any_of(ever_used_, [&](const Configuration& configuration) {
+        return configuration.voters().contains(voter) && configuration.is_met_by(nodes);
+    });
 }
 
 // Returns the Raft's own quorum sizes, which a trace records before its first server starts. The

@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
@@ -181,7 +182,7 @@ class OfflineJudge {
         if (event.a <= frontier_) return;
         frontier_ = event.a;
         const auto held = operation_in_.find(entry_of(event));
-        const bool is_executed = event.label == static_cast<std::uint8_t>(Effect::executed);
+        const bool is_executed = event.label == std::to_underlying(Effect::executed);
         if (!is_executed || held == operation_in_.end()) return;
         if (executed_.insert(held->second).second) return;
         const auto call = ordinals_.find(held->second);

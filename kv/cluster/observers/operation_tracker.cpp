@@ -138,9 +138,8 @@ std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, cons
     if (slot >= sequences_.size()) sequences_.resize(slot + 1);
     // Only an operation with an old sequence number can have been executed before.
     const bool is_late = command.sequence <= sequences_[slot];
-    const bool is_again = is_late && std::any_of(executed_.begin(), executed_.end(), [&](Effect e) {
-                              return e.operation == operation;
-                          });
+    const bool is_again =
+        is_late && std::ranges::contains(executed_, operation, &Effect::operation);
     executed_.push_back({small(entry.index.value), operation});
     sequences_[slot] = std::max(sequences_[slot], command.sequence);
     real_time_order_.took_effect(operation, entry.index.value, now);
@@ -159,8 +158,7 @@ void OperationTracker::begin_again(NodeId reader, Time kept_until) {
 
 std::vector<OperationId> OperationTracker::commit_order() const {
     std::vector<Effect> reads = reads_;
-    std::stable_sort(reads.begin(), reads.end(),
-                     [](const Effect& a, const Effect& b) { return a.index < b.index; });
+    std::ranges::stable_sort(reads, {}, &Effect::index);
     std::vector<OperationId> order;
     order.reserve(reads.size() + executed_.size());
     const auto add = [&](Effect e) { order.push_back(history_.operations()[e.operation].id); };

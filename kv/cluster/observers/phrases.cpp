@@ -37,7 +37,7 @@ std::string name(raft::EntryId entry) {
 
 std::string spaced(std::string_view name) {
     std::string words(name);
-    std::replace(words.begin(), words.end(), '_', ' ');
+    std::ranges::replace(words, '_', ' ');
     if (words.starts_with("pre ")) words[3] = '-';
     return words;
 }

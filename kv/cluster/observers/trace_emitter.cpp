@@ -59,8 +59,7 @@ sim::Seq TraceEmitter::emit(const Observation& said) {
     if (said.kind == ObservationKind::configured)
         return record_with(said.configuration, event, timeline_);
     if (said.kind == ObservationKind::recovered) event.b = said.entry.term.value;
-    if (said.kind == ObservationKind::role_changed)
-        event.label = static_cast<std::uint8_t>(said.role);
+    if (said.kind == ObservationKind::role_changed) event.label = std::to_underlying(said.role);
     const sim::Seq seq = timeline_.record(std::move(event));
     sim::DetailList details;
     if (is_about_snapshot(said.kind)) add_members(said.configuration, details);
@@ -71,7 +70,7 @@ sim::Seq TraceEmitter::emit(const Observation& said) {
 void TraceEmitter::emit_change(NodeId node, const ServerState& before, const ServerState& after) {
     sim::Recorder& recorder = timeline_.recorder;
     const auto fact = [&recorder, node](Field field, std::uint64_t was, std::uint64_t is) {
-        recorder.fact(node, static_cast<std::uint8_t>(field), was, is);
+        recorder.fact(node, std::to_underlying(field), was, is);
     };
     fact(Field::up, before.is_up ? 1 : 0, after.is_up ? 1 : 0);
     fact(Field::role, static_cast<std::uint64_t>(before.role),
@@ -92,7 +91,7 @@ sim::Seq TraceEmitter::emit_invoke(NodeId client, const Task& task) {
     sim::Record event{.kind = as_event(TraceKind::invoke), .node = client};
     event.op = task.op;
     event.peer = task.via;
-    event.label = static_cast<std::uint8_t>(task.request.kind);
+    event.label = std::to_underlying(task.request.kind);
     words_.clear();
     append_words(task.request, words_);
     return timeline_.record(std::move(event), words_);
@@ -104,7 +103,7 @@ sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const Operat
     event.peer = result.by;
     event.a = result.index;
     event.term = result.term;
-    event.label = static_cast<std::uint8_t>(word_for(task.request.kind, result));
+    event.label = std::to_underlying(word_for(task.request.kind, result));
     if (result.response.outcome == Outcome::not_done)
         return timeline_.record(std::move(event), never_happened);
     const bool has_value =
@@ -132,7 +131,7 @@ sim::Seq TraceEmitter::emit_step(std::string_view text, int line, StepKind kind,
                                  sim::Details details) {
     sim::Record event{
         .time = timeline_.now, .cause = timeline_.cause, .kind = as_event(TraceKind::step)};
-    event.label = static_cast<std::uint8_t>(kind);
+    event.label = std::to_underlying(kind);
     const sim::Seq seq = timeline_.recorder.record_from_line(std::move(event), text, line);
     timeline_.recorder.annotate(details);
     return seq;
@@ -162,7 +161,7 @@ sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind,
                                     const raft::Configuration& who,
                                     std::optional<Duration> lasting) {
     sim::Record event{.kind = as_event(TraceKind::requested)};
-    event.label = static_cast<std::uint8_t>(kind);
+    event.label = std::to_underlying(kind);
     sim::DetailList details;
     details.add(sim::DetailKey::nodes, who.voters()).add(TraceDetail::learners, who.learners());
     if (lasting) details.add(TraceDetail::lasting_us, lasting->us);
@@ -202,7 +201,7 @@ sim::Seq TraceEmitter::emit_converged() {
 sim::Seq TraceEmitter::emit_violation(raft::Check check, std::uint64_t ordinal,
                                       std::string_view text) {
     sim::Record event{.kind = as_event(TraceKind::violation)};
-    event.label = static_cast<std::uint8_t>(check);
+    event.label = std::to_underlying(check);
     event.a = ordinal;
     return timeline_.record(std::move(event), {}, text);
 }

@@ -11,10 +11,7 @@ namespace whitewater::kv {
 namespace {
 
 bool is_plain(std::string_view word) {
-    if (word.empty()) return false;
-    for (const char c : word)
-        if (c == ' ' || c == '"' || c == '\\') return false;
-    return true;
+    return !word.empty() && word.find_first_of(" \"\\") == std::string_view::npos;
 }
 
 constexpr std::array verbs = {"get", "put", "delete", "append", "cas", "call"};

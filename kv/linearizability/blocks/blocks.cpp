@@ -134,8 +134,7 @@ class OriginTracer {
             const ValueId needs = items_[item].needs;
             return values.has_text(needs) ? values.text(needs) : std::string_view();
         };
-        std::stable_sort(round.begin(), round.end(),
-                         [&](Item a, Item b) { return text(a) < text(b); });
+        std::ranges::stable_sort(round, {}, text);
     }
 
     bool should_stop() const {
@@ -279,7 +278,7 @@ class BlockOrdering {
             core.push_back(origins_.needed_by[item]);
             if (origins_.before[item] != no_item) core.push_back(origins_.shown_by[item]);
         }
-        std::sort(complete.begin(), complete.end());
+        std::ranges::sort(complete);
         BlocksResult result;
         result.finding = BlocksResult::Finding::bad;
         result.core = std::move(complete);
@@ -371,8 +370,7 @@ class BlockOrdering {
     }
 
     void sort_and_find_conflict() {
-        std::sort(blocks_.begin(), blocks_.end(),
-                  [](const Block& a, const Block& b) { return a.key() < b.key(); });
+        std::ranges::sort(blocks_, {}, &Block::key);
         const Block* forward = nullptr;
         for (const Block& block : blocks_) {
             if (forward != nullptr && block.first_return < forward->last_call) {
@@ -405,7 +403,7 @@ class BlockOrdering {
         Phase phase = phase_of(to);
         for (; phase != start && phase != no_item; phase = origins_.before[phase])
             between.push_back(phase);
-        if (phase == start) result_.core.insert(result_.core.end(), between.begin(), between.end());
+        if (phase == start) result_.core.append_range(between);
     }
 
     void build_order() {

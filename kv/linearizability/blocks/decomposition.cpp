@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <ranges>
 
 namespace whitewater::linearizability {
 namespace {
@@ -88,7 +89,7 @@ Decomposition::Parts Decomposition::decompose(ValueId value, Position seen) {
         if (prefix.is_reported || prefix.start == end) break;
         prefix.is_reported = true;
     }
-    std::reverse(items_.begin(), items_.end());
+    std::ranges::reverse(items_);
     return {1, whole.is_guess, items_};
 }
 
@@ -153,14 +154,14 @@ void Decomposition::decompose_prefix(std::string_view text, std::uint32_t end) {
     if (end < is_written_length_.size() && is_written_length_[end] != 0)
         combine(prefix, end, producers_of(writers_, text.substr(0, end), prefix.hash),
                 {.has_way = true});
-    for (auto live = live_.rbegin(); live != live_.rend(); ++live) {
-        const std::uint32_t length = end - *live;
+    for (const std::uint32_t live : std::views::reverse(live_)) {
+        const std::uint32_t length = end - live;
         if (length >= is_appended_length_.size()) break;
         ++visits_;
         if (is_appended_length_[length] == 0) continue;
-        const Prefix& base = prefixes_[*live];
+        const Prefix& base = prefixes_[live];
         const TextHash hash = prefix.hash - base.hash * powers_[length];
-        combine(prefix, *live, producers_of(appenders_, text.substr(*live, length), hash), base);
+        combine(prefix, live, producers_of(appenders_, text.substr(live, length), hash), base);
     }
     if (prefix.has_way || prefix.is_guess) live_.push_back(end);
     prefixes_.push_back(prefix);

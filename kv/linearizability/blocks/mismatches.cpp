@@ -35,7 +35,7 @@ class MismatchPlacer {
     void place_all() {
         std::vector<std::size_t> by_return(mismatches_.size());
         for (std::size_t i = 0; i < mismatches_.size(); ++i) by_return[i] = i;
-        std::sort(by_return.begin(), by_return.end(), [&](std::size_t a, std::size_t b) {
+        std::ranges::sort(by_return, [&](std::size_t a, std::size_t b) {
             return items_[mismatches_[a].item].returned < items_[mismatches_[b].item].returned;
         });
         std::size_t next = 0;
@@ -64,8 +64,7 @@ class MismatchPlacer {
     }
 
     std::vector<Item> merged() {
-        std::stable_sort(mismatches_.begin(), mismatches_.end(),
-                         [](const Mismatch& a, const Mismatch& b) { return a.gap < b.gap; });
+        std::ranges::stable_sort(mismatches_, {}, &Mismatch::gap);
         std::vector<Item> all;
         all.reserve(order_.size() + mismatches_.size());
         auto mismatch = mismatches_.begin();

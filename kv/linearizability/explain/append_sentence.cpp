@@ -43,7 +43,7 @@ class AppendedTexts {
             if (&other == &culprit_ || !shows_value(other)) continue;
             const Chain others = chain_of(value_shown(other));
             for (std::size_t i = 1; i < chain_.size(); ++i) {
-                const auto at = std::find(others.begin(), others.end(), chain_[i]);
+                const auto at = std::ranges::find(others, chain_[i]);
                 if (at == others.begin() || at == others.end() || *(at - 1) == chain_[i - 1])
                     continue;
                 return fmt::format(
@@ -62,7 +62,7 @@ class AppendedTexts {
         const Operation* root = chain_.front();
         for (const std::uint32_t index : reduced_.core) {
             const Operation& write = operation(index);
-            const bool is_known = std::find(chain_.begin(), chain_.end(), &write) != chain_.end();
+            const bool is_known = std::ranges::contains(chain_, &write);
             if (!took_effect(write) || is_known || expects(write, Value(write.request.argument)))
                 continue;
             if (write.return_position > culprit_.call_position) continue;
@@ -158,7 +158,7 @@ class AppendedTexts {
 std::string repeated_append_sentence(const History& history, const Reduced& reduced,
                                      NamedWrites* origins) {
     const std::vector<OperationRef>& refs = reduced.turn.until_culprit.refs;
-    const bool has_appends = std::any_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
+    const bool has_appends = std::ranges::any_of(refs, [&](const OperationRef& ref) {
         return history.operations()[ref.operation].request.kind == Kind::append;
     });
     if (!has_appends) return {};

@@ -71,9 +71,9 @@ constexpr std::size_t max_core_in_full = 20;
 void list_only(std::uint32_t culprit, std::uint32_t contradicted_by, Reduced& reduced) {
     for (const std::uint32_t index : reduced.core)
         if (index != culprit && index != contradicted_by) reduced.superseded.push_back(index);
-    std::sort(reduced.superseded.begin(), reduced.superseded.end());
+    std::ranges::sort(reduced.superseded);
     reduced.core = {culprit, contradicted_by};
-    std::sort(reduced.core.begin(), reduced.core.end());
+    std::ranges::sort(reduced.core);
 }
 
 }  // namespace

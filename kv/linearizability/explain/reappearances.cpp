@@ -126,8 +126,7 @@ class Reappearances {
                                        const Reappearance& reappearance) {
         const RequestView& request = operation.request;
         return request.kind != Kind::cas || !reappearance.held ||
-               std::binary_search(reappearance.held->begin(), reappearance.held->end(),
-                                  request.expected_value());
+               std::ranges::binary_search(*reappearance.held, request.expected_value());
     }
 
     // Returns what the key can have held from the moment of `absent` on, before the value came
@@ -145,11 +144,11 @@ class Reappearances {
                 const RequestView& request = operation->request;
                 if (request.kind == Kind::append) return std::nullopt;
                 const Value left = request.kind == Kind::remove ? Value() : Value(request.argument);
-                const auto place = std::lower_bound(held.begin(), held.end(), left);
+                const auto place = std::ranges::lower_bound(held, left);
                 const bool is_new = left != value_ && (place == held.end() || *place != left);
                 const bool can_take_effect =
                     request.kind != Kind::cas ||
-                    std::binary_search(held.begin(), held.end(), request.expected_value());
+                    std::ranges::binary_search(held, request.expected_value());
                 if (is_new && can_take_effect) held.insert(place, left);
             }
             if (held.size() == before) return held;

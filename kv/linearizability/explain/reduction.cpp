@@ -18,7 +18,7 @@ using Indices = std::vector<std::uint32_t>;  // of operations; ascending, so in 
 using Iterator = Indices::const_iterator;
 
 bool contains(const Indices& indices, std::uint32_t index) {
-    return std::binary_search(indices.begin(), indices.end(), index);
+    return std::ranges::binary_search(indices, index);
 }
 
 bool is_called_earlier(const OperationRef& a, const OperationRef& b) {
@@ -56,8 +56,8 @@ class Reduction {
 
     void move_superseded_to_core() {
         Indices& core = reduced_.core;
-        core.insert(core.end(), reduced_.superseded.begin(), reduced_.superseded.end());
-        std::sort(core.begin(), core.end());
+        core.append_range(reduced_.superseded);
+        std::ranges::sort(core);
         reduced_.superseded.clear();
     }
 
@@ -97,8 +97,8 @@ class Reduction {
             });
             if (candidates.empty()) return;
             const Indices found = forget_unneeded(candidates);
-            needed.insert(needed.end(), found.begin(), found.end());
-            std::sort(needed.begin(), needed.end());
+            needed.append_range(found);
+            std::ranges::sort(needed);
         }
     }
 
@@ -150,13 +150,13 @@ class Reduction {
             if (shows_value(operation(ref.operation)) ||
                 operation(ref.operation).request.kind == Kind::cas)
                 seen.push_back(value_shown(operation(ref.operation)));
-        std::sort(seen.begin(), seen.end());
-        seen.erase(std::unique(seen.begin(), seen.end()), seen.end());
+        std::ranges::sort(seen);
+        seen.erase(std::ranges::unique(seen).begin(), seen.end());
         groups.resize(seen.size());
         for (const OperationRef& ref : superseded_) {
             const RequestView& request = operation(ref.operation).request;
             const Value left = request.kind == Kind::put ? Value(request.argument) : Value();
-            const auto at = std::lower_bound(seen.begin(), seen.end(), left);
+            const auto at = std::ranges::lower_bound(seen, left);
             const bool is_seen = at != seen.end() && *at == left;
             (is_seen ? groups[static_cast<std::size_t>(at - seen.begin())] : unneeded)
                 .push_back(ref.operation);
@@ -188,8 +188,7 @@ class Reduction {
         if (checker_.is_spent()) return give_up(from, to);
         const bool touches_superseded = std::any_of(from, to, [&](std::uint32_t index) {
             return index == superseded_by_ ||
-                   std::binary_search(superseded_.begin(), superseded_.end(), OperationRef{index},
-                                      is_called_earlier);
+                   std::ranges::binary_search(superseded_, OperationRef{index}, is_called_earlier);
         });
         std::vector<OperationRef> refs = touches_superseded ? all_refs() : kept_;
         for (OperationRef& ref : refs)
@@ -213,8 +212,7 @@ class Reduction {
 
     std::vector<OperationRef> all_refs() const {
         std::vector<OperationRef> all(kept_.size() + superseded_.size());
-        std::merge(kept_.begin(), kept_.end(), superseded_.begin(), superseded_.end(), all.begin(),
-                   is_called_earlier);
+        std::ranges::merge(kept_, superseded_, all.begin(), is_called_earlier);
         return all;
     }
 
@@ -226,8 +224,8 @@ class Reduction {
         kept_ = std::move(split.kept);
         if (split.by == no_item) return;
         superseded_by_ = split.by;
-        superseded_.insert(superseded_.end(), split.superseded.begin(), split.superseded.end());
-        std::sort(superseded_.begin(), superseded_.end(), is_called_earlier);
+        superseded_.append_range(split.superseded);
+        std::ranges::sort(superseded_, is_called_earlier);
     }
 
     // Records that the budget ran out. The core may then not be minimal, but only if the question
@@ -242,7 +240,7 @@ class Reduction {
     static void keep_only(const KeyHistory& key, std::vector<OperationRef>& refs) {
         Indices operations;
         for (const ItemInfo& item : key.items) operations.push_back(item.operation);
-        std::sort(operations.begin(), operations.end());
+        std::ranges::sort(operations);
         std::erase_if(
             refs, [&](const OperationRef& ref) { return !contains(operations, ref.operation); });
     }

@@ -79,7 +79,7 @@ class SentenceBuilder {
     // Returns true if the last part of the culprit's value may have been appended.
     bool is_appended_to() const {
         const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::any_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
+        return std::ranges::any_of(refs, [&](const OperationRef& ref) {
             const Operation& other = operation(ref.operation);
             return other.request.kind == Kind::append && could_leave(other, value_);
         });
@@ -225,7 +225,7 @@ class SentenceBuilder {
     // returned.
     bool is_kept_from(const Operation& mark, const Value& value) const {
         const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::all_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
+        return std::ranges::all_of(refs, [&](const OperationRef& ref) {
             const Operation& other = operation(ref.operation);
             return &other == &mark || !may_change(other, value) ||
                    other.return_position < mark.call_position;
@@ -234,7 +234,7 @@ class SentenceBuilder {
 
     bool is_kept_from_the_beginning(const Value& value) const {
         const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::none_of(refs.begin(), refs.end(), [&](const OperationRef& ref) {
+        return std::ranges::none_of(refs, [&](const OperationRef& ref) {
             return may_change(operation(ref.operation), value);
         });
     }

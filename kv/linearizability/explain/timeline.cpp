@@ -68,8 +68,7 @@ std::string to_text(const Timeline& timeline) {
     for (const Bar& bar : timeline.bars)
         if (bar.part != Bar::Part::bystander) shown.push_back(bar);
     if (shown.empty()) shown = timeline.bars;
-    std::stable_sort(shown.begin(), shown.end(),
-                     [](const Bar& a, const Bar& b) { return a.from < b.from; });
+    std::ranges::stable_sort(shown, {}, &Bar::from);
     const std::size_t left_out = shown.size() - std::min(shown.size(), max_rows);
     if (shown.size() > max_rows) shown.erase(shown.begin(), shown.end() - max_rows);
     std::vector<Position> moments;
@@ -79,14 +78,12 @@ std::string to_text(const Timeline& timeline) {
         if (bar.to != never_returned) moments.push_back(bar.to);
         lane_width = std::max(lane_width, bar.lane.size());
     }
-    std::sort(moments.begin(), moments.end());
-    moments.erase(std::unique(moments.begin(), moments.end()), moments.end());
+    std::ranges::sort(moments);
+    moments.erase(std::ranges::unique(moments).begin(), moments.end());
     const auto column = [&](Position at) {
-        return static_cast<std::size_t>(std::lower_bound(moments.begin(), moments.end(), at) -
-                                        moments.begin());
+        return static_cast<std::size_t>(std::ranges::lower_bound(moments, at) - moments.begin());
     };
-    const bool any_open = std::any_of(shown.begin(), shown.end(),
-                                      [](const Bar& bar) { return bar.to == never_returned; });
+    const bool any_open = std::ranges::contains(shown, never_returned, &Bar::to);
     std::string text;
     for (const Bar& bar : shown) {
         const bool returned = bar.to != never_returned;

@@ -25,7 +25,7 @@ class Narrowing {
             if (is_answered(operation(ref.operation))) answers_.push_back(ref.operation);
             has_appends_ |= operation(ref.operation).request.kind == Kind::append;
         }
-        std::sort(answers_.begin(), answers_.end(), [&](std::uint32_t a, std::uint32_t b) {
+        std::ranges::sort(answers_, [&](std::uint32_t a, std::uint32_t b) {
             return operation(a).return_position < operation(b).return_position;
         });
         bad_ = answers_.size();
@@ -66,10 +66,9 @@ class Narrowing {
 
     // Returns how many answers had arrived before `end`.
     std::size_t count_before(Position end) const {
-        const auto at = std::lower_bound(answers_.begin(), answers_.end(), end,
-                                         [&](std::uint32_t answer, Position position) {
-                                             return operation(answer).return_position < position;
-                                         });
+        const auto at = std::ranges::lower_bound(answers_, end, {}, [&](std::uint32_t answer) {
+            return operation(answer).return_position;
+        });
         return static_cast<std::size_t>(at - answers_.begin());
     }
 
@@ -152,7 +151,7 @@ class Narrowing {
         if (found.judgement != Judgement::ok) return false;
         found_.order.resize(size);
         const std::vector<std::uint32_t> end = operations_of(found.order, key);
-        found_.order.insert(found_.order.end(), end.begin(), end.end());
+        found_.order.append_range(end);
         good_ = count;
         return true;
     }
@@ -209,7 +208,7 @@ class Narrowing {
             found_.conflicting.push_back(info.operation);
             if (key.is_must(item)) count = std::max(count, count_before(info.returned) + 1);
         }
-        std::sort(found_.conflicting.begin(), found_.conflicting.end());
+        std::ranges::sort(found_.conflicting);
         if (count > 0) bad_ = std::min(bad_, count);
     }
 

@@ -91,7 +91,7 @@ KeyHistory key_history(const History& history, const KeyOperations& operations) 
         (unknown ? maybes : key.items).push_back(item);
     }
     key.must_count = static_cast<Item>(key.items.size());
-    key.items.insert(key.items.end(), maybes.begin(), maybes.end());
+    key.items.append_range(maybes);
     for (const ItemInfo& item : key.items) {
         key.has_appends |= item.effect == Effect::append;
         key.has_mismatches |= item.effect == Effect::mismatch;

@@ -55,8 +55,7 @@ class ListAnomalyFinder {
                         operation);
             }
         }
-        std::sort(answered_.begin(), answered_.end(),
-                  [](const Logged* a, const Logged* b) { return a->ended < b->ended; });
+        std::ranges::sort(answered_, {}, &Logged::ended);
     }
 
     // Goes through the transactions in the order of their answers, and returns why the first wrong
@@ -184,8 +183,8 @@ class ListAnomalyFinder {
         }
         // `list.longest` is sorted both by end and by length. So the read just before the first
         // overlapping one is the longest that had ended before this read was called.
-        const auto first_overlapping = std::partition_point(
-            list.longest.begin(), list.longest.end(), [&read](const ListOperation& other_read) {
+        const auto first_overlapping =
+            std::ranges::partition_point(list.longest, [&read](const ListOperation& other_read) {
                 return is_over_before(*other_read.txn, *read.txn);
             });
         if (first_overlapping == list.longest.begin()) return {};
@@ -269,14 +268,11 @@ Cause lists_cause(const Log& log) {
         return txn.f == "txn" && !malformed_transaction(log, txn);
     };
     const auto has_append = [](const Logged& txn) {
-        return std::any_of(txn.argument.items.begin(), txn.argument.items.end(), is_append);
+        return std::ranges::any_of(txn.argument.items, is_append);
     };
     const std::vector<Logged>& transactions = log.operations;
-    if (!starts_empty || !std::all_of(transactions.begin(), transactions.end(), is_well_formed))
-        return {};
-    return std::any_of(transactions.begin(), transactions.end(), has_append)
-               ? ListAnomalyFinder(log).cause()
-               : Cause();
+    if (!starts_empty || !std::ranges::all_of(transactions, is_well_formed)) return {};
+    return std::ranges::any_of(transactions, has_append) ? ListAnomalyFinder(log).cause() : Cause();
 }
 
 }  // namespace whitewater::linearizability

@@ -116,8 +116,7 @@ class LockCause {
         std::vector<const Logged*> of_kind;
         for (const Logged* each : object_.core)
             if (each->f == kind) of_kind.push_back(each);
-        std::sort(of_kind.begin(), of_kind.end(),
-                  [](const Logged* a, const Logged* b) { return a->called < b->called; });
+        std::ranges::sort(of_kind, {}, &Logged::called);
         for (std::size_t size = 3; size <= of_kind.size(); ++size)
             for (std::size_t from = 0; from + size <= of_kind.size(); ++from) {
                 if (must_stop(should_stop_)) return {};
@@ -139,7 +138,7 @@ class LockCause {
             acquired ? "acquired" : "released", stretch.text(), all.size(), kind, between.size(),
             acquired ? "release" : "acquire", between.size() == 1 ? "" : "s",
             between.size() == 1 ? "was" : "were");
-        all.insert(all.end(), between.begin(), between.end());
+        all.append_range(between);
         return cause_about(log_, sentence, std::move(all));
     }
 

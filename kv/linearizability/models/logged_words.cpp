@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <ranges>
+
 #include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
@@ -40,8 +42,7 @@ std::string when_ended(const Logged& logged) {
 
 Cause cause_about(const Log& log, std::string sentence, std::vector<const Logged*> operations) {
     if (sentence.empty()) return {};
-    std::sort(operations.begin(), operations.end(),
-              [](const Logged* a, const Logged* b) { return a->ended > b->ended; });
+    std::ranges::sort(operations, std::greater(), &Logged::ended);
     Cause cause{std::move(sentence), {}};
     for (const Logged* each : operations)
         cause.answers.push_back(static_cast<std::size_t>(each - log.operations.data()));
@@ -69,10 +70,10 @@ std::string answer_text(const Logged& logged) {
 
 std::string except_a_failure(const Log& log, const Logged& answer,
                              const std::function<bool(const Logged&)>& fits) {
-    for (auto each = log.operations.rbegin(); each != log.operations.rend(); ++each)
-        if (!may_have_happened(*each) && each->called < answer.ended && fits(*each))
-            return fmt::format(", except {}, which was recorded as failed {}",
-                               operation_text(*each), when_ended(*each));
+    for (const Logged& each : std::views::reverse(log.operations))
+        if (!may_have_happened(each) && each.called < answer.ended && fits(each))
+            return fmt::format(", except {}, which was recorded as failed {}", operation_text(each),
+                               when_ended(each));
     return {};
 }
 

@@ -73,7 +73,7 @@ std::vector<std::vector<std::uint32_t>> split(
     const std::vector<ModelOperation<Model>>& operations) {
     std::vector<std::uint32_t> all(operations.size());
     std::iota(all.begin(), all.end(), 0U);
-    std::sort(all.begin(), all.end(), [&](std::uint32_t a, std::uint32_t b) {
+    std::ranges::sort(all, [&](std::uint32_t a, std::uint32_t b) {
         return operations[a].called < operations[b].called;
     });
     if constexpr (requires(const typename Model::Call& call) { Model::key(call); }) {
@@ -123,11 +123,11 @@ ModelVerdict check_model(const std::vector<ModelOperation<Model>>& operations,
         }
     }
     if (all.judgement != Judgement::ok) return all;
-    std::stable_sort(moments.begin(), moments.end(),
-                     [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(moments,
+                             [](const auto& a, const auto& b) { return a.first < b.first; });
     for (const auto& [moment, i] : moments) all.order.push_back(i);
     if (verify_model_order<Model>(operations, all.order, initial))
-        check_failed(__FILE__, __LINE__, "the order that was found is wrong");
+        check_failed("the order that was found is wrong");
     return all;
 }
 

@@ -191,7 +191,7 @@ class ModelSearch {
         for (std::uint32_t member = 0; member < size(); ++member)
             if (which == Which::all || answer(member) != nullptr) chosen.push_back(member);
         if (which == Which::answered)
-            std::sort(chosen.begin(), chosen.end(), [&](std::uint32_t a, std::uint32_t b) {
+            std::ranges::sort(chosen, [&](std::uint32_t a, std::uint32_t b) {
                 return operation(a).returned < operation(b).returned;
             });
         return chosen;
@@ -306,7 +306,7 @@ class CoreSearch {
     void run(ModelVerdict& bad) {
         for (const std::uint32_t i : members_)
             if (operations_[i].answer) answers_.push_back(i);
-        std::sort(answers_.begin(), answers_.end(), [&](std::uint32_t a, std::uint32_t b) {
+        std::ranges::sort(answers_, [&](std::uint32_t a, std::uint32_t b) {
             return operations_[a].returned < operations_[b].returned;
         });
         forget_answers_after_first_wrong();

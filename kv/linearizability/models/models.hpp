@@ -166,7 +166,7 @@ struct MultiRegister {
     // If every transaction of the log concerns only one register, the registers are independent.
     // operations_for() then sets `has_key` in every call.
     static bool is_independent(const Log& log) {
-        return std::all_of(log.operations.begin(), log.operations.end(), concerns_one_register);
+        return std::ranges::all_of(log.operations, concerns_one_register);
     }
     static std::string key(const Call& call) {
         return call.has_key ? to_text(call.argument.items[0].items[1]) : std::string();
@@ -199,7 +199,7 @@ Result<std::vector<ModelOperation<Model>>> operations_for(const Log& log) {
     std::vector<ModelOperation<Model>> operations;
     for (const Logged& logged : log.operations) {
         const std::string known = ' ' + std::string(Model::operations) + ' ';
-        if (known.find(' ' + std::string(logged.f) + ' ') == std::string::npos)
+        if (!known.contains(' ' + std::string(logged.f) + ' '))
             return Diagnostic{{log.file, logged.call_line, 0, 1},
                               "the model has no operation '" + std::string(logged.f) +
                                   "'; it has " + std::string(Model::operations),

@@ -112,14 +112,13 @@ class ContainerCause {
             if (each->f == words_.out && is_answered(*each) && !each->result.is_nil())
                 outs.push_back(each);
         }
-        for (auto& [value, calls] : calls_with) std::sort(calls.begin(), calls.end());
-        std::sort(outs.begin(), outs.end(),
-                  [](const Logged* a, const Logged* b) { return a->ended < b->ended; });
+        for (auto& [value, calls] : calls_with) std::ranges::sort(calls);
+        std::ranges::sort(outs, {}, &Logged::ended);
         std::map<std::string, std::size_t> taken;
         for (const Logged* out : outs) {
             const std::string value = to_text(out->result);
             const std::vector<Position>& calls = calls_with[value];
-            const auto later = std::lower_bound(calls.begin(), calls.end(), out->ended);
+            const auto later = std::ranges::lower_bound(calls, out->ended);
             if (++taken[value] > static_cast<std::size_t>(later - calls.begin())) return out;
         }
         return nullptr;

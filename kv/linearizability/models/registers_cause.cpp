@@ -103,9 +103,8 @@ class RegistersCause {
     bool is_past(const Transaction& reader, const std::string& name, const std::string& value,
                  const Logged& later) const {
         const std::vector<const Transaction*> all = writers(reader, name, value);
-        return std::all_of(all.begin(), all.end(), [&](const Transaction* writer) {
-            return is_over_before(*writer->logged, later);
-        });
+        return std::ranges::all_of(
+            all, [&](const Transaction* writer) { return is_over_before(*writer->logged, later); });
     }
 
     Cause never_written(const Transaction& reader, const std::string& name,

@@ -88,7 +88,7 @@ std::string appended(const std::string& list, const Datum& item) {
 
 bool concerns_one_register(const Logged& logged) {
     const Datum::Items& parts = logged.argument.items;
-    return !parts.empty() && std::all_of(parts.begin(), parts.end(), [&](const Datum& part) {
+    return !parts.empty() && std::ranges::all_of(parts, [&](const Datum& part) {
         return to_text(part.items[1]) == to_text(parts[0].items[1]);
     });
 }

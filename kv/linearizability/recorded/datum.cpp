@@ -28,7 +28,7 @@ std::string text_of_items(const Datum& datum) {
             to_text(datum.items[i]));
         if (is_map) entries.back().second += ' ' + to_text(datum.items[i + 1]);
     }
-    if (is_map || datum.integer == 1) std::sort(entries.begin(), entries.end());
+    if (is_map || datum.integer == 1) std::ranges::sort(entries);
     std::string all;
     for (const auto& entry : entries) all.append(all.empty() ? "" : " ").append(entry.second);
     return all;
@@ -52,9 +52,8 @@ const Datum* Datum::field(std::string_view key) const {
 }
 
 bool is_same_value(const Datum& a, const Datum& b) {
-    const bool is_written_alike =
-        a.kind == b.kind && a.integer == b.integer && a.text == b.text &&
-        std::equal(a.items.begin(), a.items.end(), b.items.begin(), b.items.end(), is_same_value);
+    const bool is_written_alike = a.kind == b.kind && a.integer == b.integer && a.text == b.text &&
+                                  std::ranges::equal(a.items, b.items, is_same_value);
     return is_written_alike || to_text(a) == to_text(b);
 }
 

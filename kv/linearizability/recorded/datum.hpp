@@ -13,8 +13,8 @@ namespace whitewater::linearizability {
 
 // Letter case never matters for a keyword.
 inline bool is_same_word(std::string_view a, std::string_view b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                      [](char x, char y) { return in_lower_case(x) == in_lower_case(y); });
+    return std::ranges::equal(a, b,
+                              [](char x, char y) { return in_lower_case(x) == in_lower_case(y); });
 }
 
 // A value doesn't own its text and items. They belong to the text that it was read from and to a
@@ -104,7 +104,7 @@ class DataStore {
     // Returns the text in lower case.
     std::string_view keyword(std::string_view text) {
         const auto is_upper = [](char c) { return c != in_lower_case(c); };
-        return std::any_of(text.begin(), text.end(), is_upper) ? keep(in_lower_case(text)) : text;
+        return std::ranges::any_of(text, is_upper) ? keep(in_lower_case(text)) : text;
     }
     Datum::Items keep(const Datum::Items& items) {
         return items.empty() ? items

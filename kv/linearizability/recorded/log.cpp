@@ -12,7 +12,7 @@ bool is_known_operation(std::string_view f) {
     constexpr std::array<std::string_view, 18> known = {
         "read",   "get", "r",       "write",   "put",     "w",       "remove", "delete", "del",
         "append", "cas", "acquire", "release", "enqueue", "dequeue", "push",   "pop",    "txn"};
-    return std::find(known.begin(), known.end(), f) != known.end();
+    return std::ranges::contains(known, f);
 }
 
 bool is_put(std::string_view f) {
@@ -34,9 +34,8 @@ std::string name_of_files(const std::vector<NamedText>& files) {
 }
 
 Place Log::place_of(int line) const {
-    const auto after =
-        std::partition_point(parts.begin(), parts.end(),
-                             [line](const LogPart& part) { return part.lines_before < line; });
+    const auto after = std::ranges::partition_point(
+        parts, [line](const LogPart& part) { return part.lines_before < line; });
     if (after == parts.begin()) return {file, line, 0, 1};
     return {(after - 1)->file, line - (after - 1)->lines_before, 0, 1};
 }

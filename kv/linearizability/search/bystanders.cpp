@@ -18,8 +18,8 @@ std::vector<std::string_view> texts_needed_by(const KeyHistory& history) {
     for (const ItemInfo& info : history.items)
         if (info.needs_value() && history.values.has_text(info.needs))
             texts.push_back(history.values.text(info.needs));
-    std::sort(texts.begin(), texts.end());
-    texts.erase(std::unique(texts.begin(), texts.end()), texts.end());
+    std::ranges::sort(texts);
+    texts.erase(std::ranges::unique(texts).begin(), texts.end());
     return texts;
 }
 
@@ -52,7 +52,7 @@ class Uses {
     void sort_by_value() {
         for (Item item = history_.must_count; item < history_.items.size(); ++item)
             by_value_.push_back(item);
-        std::sort(by_value_.begin(), by_value_.end(), [&](Item a, Item b) {
+        std::ranges::sort(by_value_, [&](Item a, Item b) {
             return history_.items[a].writes < history_.items[b].writes;
         });
     }
@@ -85,8 +85,8 @@ class Uses {
             return;
         }
         const auto writes = [&](Item item) { return history_.items[item].writes; };
-        auto at = std::lower_bound(by_value_.begin(), by_value_.end(), value,
-                                   [&](Item item, ValueId v) { return writes(item) < v; });
+        auto at =
+            std::ranges::lower_bound(by_value_, value, {}, [&](Item item) { return writes(item); });
         for (; at != by_value_.end() && writes(*at) == value; ++at) examine(*at);
     }
 
@@ -109,14 +109,14 @@ class Uses {
         return counts_.up_to(slots.to) > counts_.up_to(slots.from);
     }
     bool occurs(std::string_view text) const {
-        return std::any_of(texts_.begin(), texts_.end(),
-                           [&](std::string_view whole) { return whole.contains(text); });
+        return std::ranges::any_of(texts_,
+                                   [&](std::string_view whole) { return whole.contains(text); });
     }
 
     // Returns the slots of the texts that begin with that of `value`. These slots are adjacent.
     Slots slots_of(ValueId value) const {
         const std::string_view start = values_.text(value);
-        const auto from = std::lower_bound(texts_.begin(), texts_.end(), start);
+        const auto from = std::ranges::lower_bound(texts_, start);
         const auto to = std::partition_point(
             from, texts_.end(), [&](std::string_view text) { return text.starts_with(start); });
         return {static_cast<std::uint32_t>(from - texts_.begin()),
@@ -152,8 +152,7 @@ void drop_bystanders(KeyHistory& history) {
             if (!is_useless[item]) history.items[kept++] = history.items[item];
         history.items.resize(kept);
         had_appends = history.has_appends;
-        history.has_appends =
-            std::any_of(history.items.begin(), history.items.end(), is_append_item);
+        history.has_appends = std::ranges::any_of(history.items, is_append_item);
         // If no append is left now, more maybes may turn out to be of no use.
         if (had_appends == history.has_appends) return;
     }

@@ -20,7 +20,7 @@ std::vector<std::uint32_t> musts_by_return(const KeyHistory& history, Which whic
         if (which == Which::all || (which == Which::readers && history.items[item].needs_value()) ||
             (which == Which::writers && history.items[item].writes_value()))
             musts.push_back(item);
-    std::sort(musts.begin(), musts.end(), [&](Item a, Item b) {
+    std::ranges::sort(musts, [&](Item a, Item b) {
         return history.items[a].returned < history.items[b].returned;
     });
     return musts;
@@ -44,8 +44,7 @@ std::vector<std::uint32_t> readers_by_value(const KeyHistory& history) {
     };
     for (Item item = 0; item < history.must_count; ++item)
         if (history.items[item].needs_value()) members.push_back(item);
-    std::stable_sort(members.begin(), members.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return value_of(a) < value_of(b); });
+    std::ranges::stable_sort(members, {}, value_of);
     return members;
 }
 

@@ -28,8 +28,8 @@ struct Demand::Numbering {
             if (slots[item.needs] == no_slot) texts.push_back(item.needs);
             slots[item.needs] = first_text;
         }
-        std::sort(texts.begin(), texts.end(),
-                  [&](ValueId a, ValueId b) { return values.text(a) < values.text(b); });
+        std::ranges::sort(texts,
+                          [&](ValueId a, ValueId b) { return values.text(a) < values.text(b); });
         for (std::size_t i = 0; i < texts.size(); ++i)
             slots[texts[i]] = first_text + static_cast<std::uint32_t>(i);
         slots[Values::none] = slot_of_none;
@@ -54,8 +54,7 @@ std::vector<std::uint32_t> needing_by_slot(const KeyHistory& history, std::uint3
         return member < history.must_count ? slots[history.items[member].needs]
                                            : member - history.must_count;
     };
-    std::stable_sort(members.begin(), members.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return slot_of(a) < slot_of(b); });
+    std::ranges::stable_sort(members, {}, slot_of);
     return members;
 }
 

@@ -80,8 +80,7 @@ class Insertion {
         std::vector<Item> members = unplaced_maybes(items_[mismatch].returned);
         members.insert(members.end(), at(from), at(to));
         members.push_back(mismatch);
-        std::sort(members.begin(),
-                  members.end());  // musts in call order, then maybes in call order
+        std::ranges::sort(members);  // musts in call order, then maybes in call order
         Position end = 0;
         for (const Item item : members) {
             ItemInfo info = items_[item];
@@ -148,8 +147,8 @@ bool insert_mismatches(const KeyHistory& history, const std::vector<Item>& misma
                        std::vector<Item>& order, SearchBudget& budget) {
     if (mismatches.size() > max_mismatches) return false;
     Insertion insertion(history, order, budget);
-    return std::all_of(mismatches.begin(), mismatches.end(),
-                       [&](Item mismatch) { return insertion.insert(mismatch); });
+    return std::ranges::all_of(mismatches,
+                               [&](Item mismatch) { return insertion.insert(mismatch); });
 }
 
 }  // namespace whitewater::linearizability

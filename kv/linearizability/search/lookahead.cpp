@@ -43,7 +43,7 @@ Lookahead::Lookahead(KeyHistory& history, const std::vector<std::uint32_t>& twin
         if (history.items[item].writes_value()) maybe_writers_.push_back(item);
         if (history.items[item].effect == Effect::swap) maybe_swaps_.push_back(item);
     }
-    std::sort(maybe_writers_.begin(), maybe_writers_.end(), [&](Item a, Item b) {
+    std::ranges::sort(maybe_writers_, [&](Item a, Item b) {
         return std::pair(history.items[a].writes, a) < std::pair(history.items[b].writes, b);
     });
     offered_at_.resize(history.items.size());
@@ -79,9 +79,8 @@ bool Lookahead::survey(const Configuration& configuration) {
         if (!configuration.is_placed(item) && configuration.is_useful(item))
             wants_.push_back({info.needs, never_returned});
     }
-    may_need_any_maybe_ = std::any_of(forbidden_.begin(), forbidden_.end(), [&](ValueId forbidden) {
-        return may_become(forbidden, configuration);
-    });
+    may_need_any_maybe_ = std::ranges::any_of(
+        forbidden_, [&](ValueId forbidden) { return may_become(forbidden, configuration); });
     return reader_ == no_item || is_reachable(configuration);
 }
 
@@ -148,7 +147,7 @@ void Lookahead::append_moves(const Configuration& configuration, std::vector<Ite
     moves_.clear();
     offer_musts(configuration);
     offer_maybes(configuration);
-    std::sort(moves_.begin(), moves_.end(), [](const Move& a, const Move& b) {
+    std::ranges::sort(moves_, [](const Move& a, const Move& b) {
         return std::tie(a.rank, a.by, a.item) < std::tie(b.rank, b.by, b.item);
     });
     for (const Move& move : moves_) moves.push_back(move.item);
@@ -205,8 +204,8 @@ void Lookahead::offer_maybes(const Configuration& configuration) {
 
 bool Lookahead::is_wanted(Item item, ValueId from) {
     visits_ += wants_.size();
-    return std::any_of(wants_.begin(), wants_.end(),
-                       [&](const Want& want) { return leads_to(item, from, want.value); });
+    return std::ranges::any_of(wants_,
+                               [&](const Want& want) { return leads_to(item, from, want.value); });
 }
 
 // Adds a move, unless a twin that returns earlier was offered already. Musts are offered before
@@ -259,7 +258,7 @@ std::pair<std::size_t, std::size_t> Lookahead::maybe_writers(ValueId value) cons
 // Groups maybes by kind and indexes them by text.
 
 void PrefixIndex::finish() {
-    std::sort(entries_.begin(), entries_.end(), [](const Entry& a, const Entry& b) {
+    std::ranges::sort(entries_, [](const Entry& a, const Entry& b) {
         return a.text != b.text ? a.text < b.text : a.number < b.number;
     });
     for (std::uint32_t at = 0; at < entries_.size(); ++at) {
@@ -273,9 +272,7 @@ void PrefixIndex::finish() {
 // Returns the last entry whose text is not greater than `text`. This entry leads to every prefix of
 // `text`: all entries between a prefix and `text` begin with that prefix, too.
 std::uint32_t PrefixIndex::last_up_to(std::string_view text) const {
-    const auto at =
-        std::upper_bound(entries_.begin(), entries_.end(), text,
-                         [](std::string_view t, const Entry& entry) { return t < entry.text; });
+    const auto at = std::ranges::upper_bound(entries_, text, {}, &Entry::text);
     return at == entries_.begin() ? nowhere : static_cast<std::uint32_t>(at - entries_.begin()) - 1;
 }
 
@@ -296,8 +293,7 @@ Maybes::Maybes(const KeyHistory& history, const std::vector<std::uint32_t>& twin
     writes_.finish();
     swaps_.finish();
     const auto needs = [&](std::uint32_t kind) { return history.items[kinds_[kind][0]].needs; };
-    std::stable_sort(swaps_by_need_.begin(), swaps_by_need_.end(),
-                     [&](std::uint32_t a, std::uint32_t b) { return needs(a) < needs(b); });
+    std::ranges::stable_sort(swaps_by_need_, {}, needs);
 }
 
 void Maybes::add_to_indexes(std::uint32_t kind, const ItemInfo& info) {

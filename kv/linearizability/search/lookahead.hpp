@@ -79,7 +79,7 @@ class Maybes {
             return visits(kind, configuration, visit);
         };
         return writes_.any_prefix_of(text_of(target), visit_kind) ||
-               std::any_of(removes_.begin(), removes_.end(), visit_kind);
+               std::ranges::any_of(removes_, visit_kind);
     }
     // Visits cas that write a prefix of `target`, whatever they expect.
     template <class Visit>
@@ -95,8 +95,8 @@ class Maybes {
         const auto needs = [&](std::uint32_t kind) {
             return history_.items[kinds_[kind].front()].needs;
         };
-        auto at = std::lower_bound(swaps_by_need_.begin(), swaps_by_need_.end(), value,
-                                   [&](std::uint32_t kind, ValueId v) { return needs(kind) < v; });
+        auto at = std::ranges::lower_bound(swaps_by_need_, value, {},
+                                           [&](std::uint32_t kind) { return needs(kind); });
         for (; at != swaps_by_need_.end() && needs(*at) == value; ++at)
             if (visits(*at, configuration, visit)) return true;
         return false;

@@ -78,7 +78,7 @@ std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log,
     const Entry entry = log.at(index);
     const ByteView saved = Disk::data_of(entry);
     const ByteView command = part_of(context_.call.bytes, applying.command);
-    if (!std::equal(saved.begin(), saved.end(), command.begin(), command.end()))
+    if (!std::ranges::equal(saved, command))
         return Mismatch{"other_command",
                         fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
                                     "of the entry that it saved there",

@@ -34,7 +34,7 @@ struct WorkSize {
 // Appends `data` to `out`, and returns where it is.
 inline ByteRange append(ByteView data, Bytes& out) {
     const std::size_t begin = out.size();
-    out.insert(out.end(), data.begin(), data.end());
+    out.append_range(data);
     return range_from(begin, out);
 }
 

@@ -13,8 +13,7 @@ namespace whitewater::raft::guest {
 namespace {
 
 bool is_same(const Entry& a, const Entry& b) {
-    return a.term == b.term && a.kind == b.kind &&
-           std::equal(a.command.begin(), a.command.end(), b.command.begin(), b.command.end());
+    return a.term == b.term && a.kind == b.kind && std::ranges::equal(a.command, b.command);
 }
 
 }  // namespace
@@ -193,7 +192,7 @@ void Disk::follow_entries(Index from, std::vector<Observation>& seen) {
         if (entry.kind == EntryKind::configuration) configurations_.append({id, {}});
         Observation& appended = observe(ObservationKind::appended, id, seen);
         appended.hash = log_.hash_at(index);
-        appended.detail = static_cast<std::uint8_t>(entry.kind);
+        appended.detail = std::to_underlying(entry.kind);
     }
 }
 
@@ -225,7 +224,7 @@ Entry Disk::encoded(const ww_entry& entry) {
     }
     tagged_.resize(tag_size);
     store_le(entry.tag, tagged_.data());
-    tagged_.insert(tagged_.end(), data.begin(), data.end());
+    tagged_.append_range(data);
     const EntryKind kind = entry.kind == WW_COMMAND ? EntryKind::command
                            : entry.kind == WW_NOOP  ? EntryKind::noop
                                                     : EntryKind::configuration;

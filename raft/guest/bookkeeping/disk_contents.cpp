@@ -67,7 +67,7 @@ void DiskContents::replace_entries(const ww_save& save) {
         if (index > snapshot_.last().index) first_ = std::min(first_, index);
         if (index >= first_) {
             entries_.push_back({entry.term, entry.kind, entry.tag, data_.size(), data.size()});
-            data_.insert(data_.end(), data.begin(), data.end());
+            data_.append_range(data);
         }
         index = next(index);
     }

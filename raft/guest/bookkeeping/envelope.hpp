@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "raft/guest/bookkeeping/call.hpp"
 #include "raft/interface/consensus.hpp"
@@ -37,8 +38,8 @@ struct Envelope {
         store_le(incarnation, out.data() + begin);
         store_le(number, out.data() + begin + 8);
         store_le(vote.value, out.data() + begin + 16);
-        out[begin + 24] = static_cast<std::uint8_t>(kind);
-        out[begin + 25] = static_cast<std::uint8_t>(claim);
+        out[begin + 24] = std::to_underlying(kind);
+        out[begin + 25] = std::to_underlying(claim);
         out[begin + 26] = stream.action;
         out[begin + 27] = stream.is_from_dialer ? 1 : 0;
         store_le(stream.number, out.data() + begin + 28);

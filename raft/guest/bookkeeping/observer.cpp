@@ -66,7 +66,7 @@ Observation& Observer::observe(ObservationKind kind) {
 
 void Observer::take(std::vector<Observation>& out) {
     if (out.empty()) return out.swap(seen_);
-    out.insert(out.end(), seen_.begin(), seen_.end());
+    out.append_range(seen_);
     seen_.clear();
 }
 
@@ -86,7 +86,7 @@ void Observer::recovered(HardState found, const Log& log) {
         Observation& appended = observe(ObservationKind::appended);
         appended.entry = log.id_at(i);
         appended.hash = log.hash_at(i);
-        appended.detail = static_cast<std::uint8_t>(log.at(i).kind);
+        appended.detail = std::to_underlying(log.at(i).kind);
     }
 }
 
@@ -267,7 +267,7 @@ void Observer::missing(Evidence evidence) {
     const auto position = static_cast<std::size_t>(evidence);
     if (missing_.test(position)) return;
     missing_.set(position);
-    observe(ObservationKind::unreported).detail = static_cast<std::uint8_t>(evidence);
+    observe(ObservationKind::unreported).detail = std::to_underlying(evidence);
 }
 
 }  // namespace whitewater::raft::guest

@@ -345,11 +345,10 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     // If this call saved no configuration, the server has switched because a write has ended.
     const EntryId latest = disk_.configured_at(log.last().index);
     const EntryId durable = disk_.configured_at(durable_last_);
-    const bool call_changes_latest =
-        std::any_of(call_.changes.begin(), call_.changes.end(), [&](const auto& change) {
-            return removes_entries(change) ||
-                   (change.kind == ObservationKind::appended && change.entry == latest);
-        });
+    const bool call_changes_latest = std::ranges::any_of(call_.changes, [&](const auto& change) {
+        return removes_entries(change) ||
+               (change.kind == ObservationKind::appended && change.entry == latest);
+    });
     const bool has_ended_a_write = durable_ != Token{};
     if (!call_changes_latest && durable.index > known.index && has_ended_a_write) return durable;
     return latest;

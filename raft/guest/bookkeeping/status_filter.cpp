@@ -54,8 +54,8 @@ void StatusFilter::filter(RecordedCall::Status& status, const ServerFacts& momen
     if (old_role_since_us_ || lags)
         show_as_follower(status.fields, std::max(term, moment.saved.term));
     if (is_idle) return;
-    if (last_candidate_term_ != term) std::fill(status.votes.begin(), status.votes.end(), 0);
-    if (!has_led) std::fill(status.matches.begin(), status.matches.end(), 0);
+    if (last_candidate_term_ != term) std::ranges::fill(status.votes, 0);
+    if (!has_led) std::ranges::fill(status.matches, 0);
 }
 
 }  // namespace whitewater::raft::guest

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "sim/base/check.hpp"
 
@@ -14,10 +15,10 @@ namespace {
 // Sets `precedes_save` in the call's messages since its previous blocking save. That save has
 // marked the earlier ones.
 void mark_sent_before_save(RecordedCall& call) {
-    for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
-        const auto* saving = std::get_if<RecordedCall::Saving>(&*earlier);
+    for (auto& earlier : std::views::reverse(call.actions)) {
+        const auto* saving = std::get_if<RecordedCall::Saving>(&earlier);
         if (saving != nullptr && saving->blocks) return;
-        if (auto* sending = std::get_if<RecordedCall::Sending>(&*earlier))
+        if (auto* sending = std::get_if<RecordedCall::Sending>(&earlier))
             sending->message.precedes_save = true;
     }
 }
@@ -44,9 +45,9 @@ ww_save SaveStore::checked(ww_save change) {
 }
 
 void SaveStore::halt(const std::string& /*reason*/) {
-    check_failed(__FILE__, __LINE__,
-                 "the server has no files, and gets no errors of saves; see WW_SUPPORTS_FILES and "
-                 "WW_SUPPORTS_SAVE_ERRORS");
+    check_failed(
+        "the server has no files, and gets no errors of saves; see WW_SUPPORTS_FILES and "
+        "WW_SUPPORTS_SAVE_ERRORS");
 }
 
 std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
@@ -155,7 +156,7 @@ SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
 // Returns true while a non-blocking save isn't durable. A blocking one doesn't count, because it
 // ends before the server does anything else.
 bool SimulatedStore::is_writing() const {
-    return std::any_of(saves_.begin(), saves_.end(), [](Save pending) { return pending.id != 0; });
+    return std::ranges::any_of(saves_, [](Save pending) { return pending.id != 0; });
 }
 
 Token SimulatedStore::write_token_of(std::uint64_t save_id) const {

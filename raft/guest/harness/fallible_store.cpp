@@ -112,9 +112,8 @@ void FallibleStore::mark_failed_entries(std::size_t first_change) {
 }
 
 Token FallibleStore::write_token_of(std::uint64_t save_id) const {
-    const auto failed = std::partition_point(
-        failed_ids_.begin(), failed_ids_.end(),
-        [save_id](const Range<std::uint64_t>& ids) { return ids.max < save_id; });
+    const auto failed = std::ranges::partition_point(
+        failed_ids_, [save_id](const Range<std::uint64_t>& ids) { return ids.max < save_id; });
     if (failed != failed_ids_.end() && failed->min <= save_id) return never_durable;
     const Token token = SimulatedStore::write_token_of(save_id);
     return error_ && token != Token{} ? never_durable : token;

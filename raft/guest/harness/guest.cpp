@@ -40,7 +40,7 @@ void Guest::attach(const StateMachine& machine) {
 }
 
 Committed Guest::committed(Index) const {
-    check_failed(__FILE__, __LINE__, "a guest says itself what to apply");
+    check_failed("a guest says itself what to apply");
 }
 
 std::string Guest::stacks() const {
@@ -56,24 +56,23 @@ const void* Guest::started_server() const {
 
 void Guest::step(LocalTime now, const Input& input, Effects& effects) {
     begin_step(now, effects);
-    std::visit(Overloaded{
-                   [this](const DeadlinePassed&) { deadline_passed(); },
-                   [this](const Packet& packet) { accept(packet); },
-                   [this](const Synced& sync) { synced(sync); },
-                   [this](const Propose& proposal) { accept(proposal); },
-                   [this](const Operate& operation) {
-                       accept(Event{WW_OPERATION, operation.name, operation.random});
-                   },
-                   [this](const ChangeMembers& request) { accept(request); },
-                   [this](const TransferLeadership& request) {
-                       accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to});
-                   },
-                   [this](const Compact& state) { accept(state); },
-                   [this](const ReadRequest& read) {
-                       accept(Event{WW_READ, {}, event_id(read.id)});
-                   },
-               },
-               input);
+    std::visit(
+        Overloaded{
+            [this](const DeadlinePassed&) { deadline_passed(); },
+            [this](const Packet& packet) { accept(packet); },
+            [this](const Synced& sync) { synced(sync); },
+            [this](const Propose& proposal) { accept(proposal); },
+            [this](const Operate& operation) {
+                accept(Event{WW_OPERATION, operation.name, operation.random});
+            },
+            [this](const ChangeMembers& request) { accept(request); },
+            [this](const TransferLeadership& request) {
+                accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to});
+            },
+            [this](const Compact& state) { accept(state); },
+            [this](const ReadRequest& read) { accept(Event{WW_READ, {}, event_id(read.id)}); },
+        },
+        input);
     conclude();
 }
 

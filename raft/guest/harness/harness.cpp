@@ -80,7 +80,7 @@ Result watch_and_run(ww_harness* harness, Arguments... arguments) {
 bool has_all_functions(const ww_harness& harness) {
     std::array<decltype(ww_harness::leave), harness_function_count> functions{};
     std::memcpy(functions.data(), &harness.save, sizeof functions);
-    return std::find(functions.begin(), functions.end(), nullptr) == functions.end();
+    return !std::ranges::contains(functions, nullptr);
 }
 
 // Sets a function of ww_harness. `Body` is a lambda without captures, with the same parameters.
@@ -158,9 +158,8 @@ Harness::Harness(Guest& owning_guest) : ww_harness{}, owner(owning_guest) {
         });
     receive<&ww_harness::fail>([](ww_harness* harness, const char* reason) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
-        perform(harness, "fail", {}, [&](Guest& guest) {
-            guest.context_->fail({0, "", why, nullptr, 0});
-        });
+        perform(harness, "fail", {},
+                [&](Guest& guest) { guest.context_->fail({0, "", why, nullptr, 0}); });
     });
     receive<&ww_harness::take_snapshot>([](ww_harness* harness, std::uint64_t index) {
         perform(harness, "take_snapshot", {}, [&](Guest& guest) {

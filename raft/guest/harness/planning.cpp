@@ -20,7 +20,7 @@ std::vector<ww_change> changes_between(const Configuration& from, const Configur
     add(to.learners() - from.members(), WW_ADD_LEARNER);
     add(from.members() - to.members(), WW_REMOVE);
     add(from.voters() & to.learners(), WW_DEMOTE);
-    std::stable_partition(changes.begin(), changes.end(), [leader](const ww_change& change) {
+    std::ranges::stable_partition(changes, [leader](const ww_change& change) {
         const bool loses_vote = change.kind == WW_REMOVE || change.kind == WW_DEMOTE;
         return change.id != leader.value || !loses_vote;
     });

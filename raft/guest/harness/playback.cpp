@@ -20,7 +20,7 @@ void Playback::end_call() {
         std::min(lease_end_us_, static_cast<std::int64_t>(context_.latest_status().lease_end_us));
     std::vector<RecordedCall::Action>& actions = context_.call.actions;
     if (context_.adapter.needs(WW_NEEDS_SAVES_FIRST))
-        std::stable_partition(actions.begin(), actions.end(), [](const auto& action) {
+        std::ranges::stable_partition(actions, [](const auto& action) {
             return std::holds_alternative<RecordedCall::Saving>(action);
         });
     play();
@@ -86,7 +86,7 @@ void Playback::place_commands(RecordedCall::Part changes) {
     for (std::size_t i = changes.begin; i < changes.end; ++i) {
         const Observation& change = context_.call.changes[i];
         const bool is_command = change.kind == ObservationKind::appended &&
-                                change.detail == static_cast<std::uint8_t>(EntryKind::command);
+                                change.detail == std::to_underlying(EntryKind::command);
         if (!is_command || change.entry.index <= log.base().index || !log.matches(change.entry))
             continue;
         const ByteView command = Disk::data_of(log.at(change.entry.index));

@@ -16,10 +16,9 @@ constexpr unsigned log_part = 1, term_part = 2, snapshot_part = 4, keys_part = 8
 // Returns the parts that a save writes. `changes` are what it did to the log that the checkers see.
 unsigned parts_of(const ww_save& save, HardState before, std::span<const Observation> changes) {
     const bool has_snapshot = save.snapshot.index != 0;
-    const bool changes_log =
-        std::any_of(changes.begin(), changes.end(), [](const Observation& change) {
-            return change.kind == ObservationKind::appended || removes_entries(change);
-        });
+    const bool changes_log = std::ranges::any_of(changes, [](const Observation& change) {
+        return change.kind == ObservationKind::appended || removes_entries(change);
+    });
     unsigned parts = 0;
     if (changes_log || save.first_index != 0 || save.compact_index != 0 ||
         (has_snapshot && save.keeps_log == 0))
@@ -55,7 +54,7 @@ void SeparateFiles::record(const ww_save& whole) {
                                                                     .with(saving.write.token.value),
                                                                 Ratio::percent(50));
     if (overtakes) overtake({first, candidates_.end()}, save, whole);
-    if (overtakes || saving.blocks || std::any_of(changes.begin(), changes.end(), removes_entries))
+    if (overtakes || saving.blocks || std::ranges::any_of(changes, removes_entries))
         candidates_.clear();
     else
         candidates_.push_back(save);

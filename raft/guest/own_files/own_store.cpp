@@ -74,8 +74,7 @@ std::span<const ww_file_fault> OwnStore::file_faults() {
 
 void OwnStore::save(const ww_save& change) {
     checked(change);
-    check_failed(__FILE__, __LINE__,
-                 "a server with files calls intend() and settle() instead, or its kit's persist()");
+    check_failed("a server with files calls intend() and settle() instead, or its kit's persist()");
 }
 
 // -- Order ----------------------------------------------------------------------------------------
@@ -358,7 +357,7 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
     // appends have an entry, the first in `failed_` wins; see loaded().
     for (std::uint64_t& first = whole.fields.first_index;
          change.entry_count > 0 && first > last + 1; --first) {
-        const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& save) {
+        const auto failed = std::ranges::find_if(failed_, [first](const auto& save) {
             return entry_in(save->change.save, first - 1) != nullptr;
         });
         if (failed == failed_.end()) break;
@@ -440,7 +439,7 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
     const Promises::Value found = Promises::value_of(entry);
     // If several appends have failed, the store shows the one that took effect. Move that one to
     // the front, where with_failed_entries() looks first.
-    std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& failed) {
+    std::ranges::stable_partition(failed_, [&](const auto& failed) {
         return found.exists() && Promises::value_of(entry_in(failed->change.save, index)) == found;
     });
     defer(SavingStage::other, {}, [this, index, found, reason] {

@@ -15,9 +15,7 @@
 namespace whitewater::raft::guest {
 
 bool Promises::StoredItem::allows(Value found) const {
-    return found == value ||
-           std::any_of(possible_values.begin(), possible_values.end(),
-                       [found](const PossibleValue& possible) { return possible.value == found; });
+    return found == value || std::ranges::contains(possible_values, found, &PossibleValue::value);
 }
 
 Promises::Value Promises::value_of(const ww_entry* entry) {
@@ -72,7 +70,7 @@ void Promises::keep(std::uint64_t intent, const ww_save& change) {
     visit_items(change, [this](StoredItem& place, Value value) {
         place.value = value;
         std::erase_if(place.possible_values, [this](const PossibleValue& possible) {
-            return std::find(open_.begin(), open_.end(), possible.intent) == open_.end();
+            return !std::ranges::contains(open_, possible.intent);
         });
     });
     const std::uint64_t freed =

@@ -12,7 +12,7 @@ inline Bytes request_bytes(const ww_request& request) {
     for (const ww_bytes& field : {request.key, request.value, request.expected}) {
         Writer(bytes).u64(field.size);
         const ByteView data = view_of(field);
-        bytes.insert(bytes.end(), data.begin(), data.end());
+        bytes.append_range(data);
     }
     return bytes;
 }

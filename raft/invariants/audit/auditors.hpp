@@ -29,6 +29,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -309,7 +310,7 @@ class Files {
     void write(const Step& step, const FileWrite& write);
     void discard(const Step& step);
     void lost_files(const Step& step) const;
-    History& history(FileId file) { return histories_[static_cast<std::size_t>(file)]; }
+    History& history(FileId file) { return histories_[std::to_underlying(file)]; }
 
     SavedFiles files_;
     std::array<History, file_count> histories_{};

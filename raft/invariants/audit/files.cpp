@@ -134,8 +134,7 @@ void forged_records(const Step& step, const SavedFiles& files, const Recovered& 
 }  // namespace
 
 Files::Files(const DiskImage& disk) {
-    for (std::size_t i = 0; i < file_count; ++i)
-        files_[i].assign(disk.files[i].begin(), disk.files[i].end());
+    for (std::size_t i = 0; i < file_count; ++i) files_[i].assign_range(disk.files[i]);
     files_.log_begin = disk.log_begin;
 }
 
@@ -208,7 +207,7 @@ void Files::lost_files(const Step& step) const {
     }
     if (!histories_[meta_file].was_extended) return;
     SavedFiles garbled = files_;
-    std::fill(garbled[meta_file].begin(), garbled[meta_file].end(), UINT8_MAX);
+    std::ranges::fill(garbled[meta_file], UINT8_MAX);
     rule.require(!recovered_from(garbled), "missing_vote",
                  "would start without any copy of its vote");
 }

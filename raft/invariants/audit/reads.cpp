@@ -149,7 +149,7 @@ void Reads::forwards_reads(const Step& step) {
     }
     const auto* reply = step.got<ReadIndexReply>();
     const bool is_awaited = reply != nullptr && reply->incarnation == step.settings.incarnation &&
-                            std::count(forwarded_.begin(), forwarded_.end(), reply->id) > 0;
+                            std::ranges::contains(forwarded_, reply->id);
     if (is_awaited && step.raft.log().matches(reply->commit))
         rule.require(step.after.commit >= reply->commit.index, "delayed",
                      "let a read wait for a heartbeat");
@@ -164,8 +164,8 @@ void Reads::forwards_reads(const Step& step) {
         return a.id == b.id && a.answer == b.answer && a.index == b.index;
     };
     const std::vector<ReadAnswer>& given = step.effects.reads;
-    rule.require(std::equal(given.begin(), given.end(), expected.begin(), expected.end(), agree),
-                 "answers", "did not answer its reads as its leader allowed");
+    rule.require(std::ranges::equal(given, expected, agree), "answers",
+                 "did not answer its reads as its leader allowed");
 }
 
 }  // namespace whitewater::raft::audit

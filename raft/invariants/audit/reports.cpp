@@ -65,12 +65,10 @@ void other_effects(const Step& step) {
     const LocalTime election_due = step.after.leads() ? LocalTime::never() : step.after.deadline;
     rule.require(effects.deadline == step.after.deadline && effects.election_due == election_due,
                  "deadline", "reported another deadline than its own");
-    const auto confirmed = std::count_if(
-        effects.observations.begin(), effects.observations.end(),
-        [](const Observation& said) { return said.kind == ObservationKind::read_confirmed; });
-    const auto allowed = std::count_if(
-        effects.reads.begin(), effects.reads.end(),
-        [](const ReadAnswer& read) { return read.answer == ReadAnswer::Answer::at_index; });
+    const auto confirmed = std::ranges::count(effects.observations, ObservationKind::read_confirmed,
+                                              &Observation::kind);
+    const auto allowed =
+        std::ranges::count(effects.reads, ReadAnswer::Answer::at_index, &ReadAnswer::answer);
     rule.require(confirmed == allowed, "reads", "did not report each read that it allowed");
 }
 

@@ -65,8 +65,7 @@ void Snapshots::receives_chunks(const Step& step, const InstallSnapshot& request
     rule.require(reply != nullptr && *reply == expected, "wrong_progress",
                  "did not say how much it has received");
     const bool is_saved =
-        std::any_of(step.effects.writes.begin(), step.effects.writes.end(),
-                    [](const FileWrite& w) { return w.file == FileId::snapshot; });
+        std::ranges::contains(step.effects.writes, FileId::snapshot, &FileWrite::file);
     rule.require(is_saved == (received > before), "not_saved", "did not save each new chunk once");
 }
 

@@ -90,8 +90,7 @@ bool Step::must_retire() const {
 }
 
 bool Step::has_said(ObservationKind kind) const {
-    return std::any_of(effects.observations.begin(), effects.observations.end(),
-                       [kind](const Observation& said) { return said.kind == kind; });
+    return std::ranges::contains(effects.observations, kind, &Observation::kind);
 }
 
 bool Step::has_timed_out() const {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "raft/invariants/judge/fact_set.hpp"
 #include "raft/invariants/judge/traits.hpp"
@@ -88,7 +89,7 @@ enum class FindingFact : std::uint8_t {
     after_damage,           // a fault has damaged the server's own files
     undetectable,           // after such a fault, the store's contents look like earlier ones
 };
-static_assert(static_cast<int>(FindingFact::undetectable) < 128, "Facts has a bit for each");
+static_assert(std::to_underlying(FindingFact::undetectable) < 128, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {
@@ -112,7 +113,7 @@ struct JudgeRow {
     std::string_view test;  // the test that shows why the row is needed
     // The ID under which a result lists a finding that this row sets aside.
     std::string_view exemption{};
-    bool Traits::*trait = nullptr;  // the Raft must have declared this; null: any Raft
+    bool Traits::* trait = nullptr;  // the Raft must have declared this; null: any Raft
 };
 
 std::span<const JudgeRow> judge_table();

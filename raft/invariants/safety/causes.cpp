@@ -52,7 +52,7 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
                                      effect.configuration == earlier.configuration;
         const std::vector<NodeId>& involved = effect.violation.involved;
         const bool has_part =
-            std::count(involved.begin(), involved.end(), hazard.involved[0]) > 0 ||
+            std::ranges::contains(involved, hazard.involved[0]) ||
             cluster.servers[hazard.involved[0].value].elected_in >= earlier.term ||
             check_of(hazard) == Check::entries_from_winner;
         if ((is_same_term && has_part) || is_still_in_use) return position;

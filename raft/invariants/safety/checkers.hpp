@@ -115,10 +115,10 @@ class Checkers {
     Traits& traits() { return ledger_.traits; }
     Quorums& quorums() { return quorums_; }
     std::uint64_t comparisons(Check check) const {
-        return is_skipped(check) ? 0 : comparisons_[static_cast<std::size_t>(check)];
+        return is_skipped(check) ? 0 : comparisons_[std::to_underlying(check)];
     }
 
-    void count_comparison(Check check) { ++comparisons_[static_cast<std::size_t>(check)]; }
+    void count_comparison(Check check) { ++comparisons_[std::to_underlying(check)]; }
     // Reports a violation of `check` to the judge. Calls `describe` for the details only if they
     // will be kept. As `cold` functions, these keep the sentences out of the checks' own code.
     template <class Describe>

@@ -88,8 +88,7 @@ void Findings::add(Check check, Violation violation) {
         return excuse({std::move(violation), std::move(word), true});
     if (!fails(violation.gravity)) {
         const auto is_same = [&](const Violation& each) { return each.id == violation.id; };
-        if (std::none_of(advice_.begin(), advice_.end(), is_same))
-            advice_.push_back(std::move(violation));
+        if (std::ranges::none_of(advice_, is_same)) advice_.push_back(std::move(violation));
         return;
     }
     const bool is_kept = has_room(check, violation.gravity);
@@ -129,7 +128,7 @@ std::string Findings::word_for(const Violation& violation) const {
 
 void Findings::excuse(ExcusedViolation added) {
     const std::vector<NodeId> involved = added.violation.involved;
-    const auto same = std::find_if(excused_.begin(), excused_.end(), [&](const auto& each) {
+    const auto same = std::ranges::find_if(excused_, [&](const auto& each) {
         return each.violation.id == added.violation.id && each.word == added.word &&
                each.violation.gravity == added.violation.gravity;
     });
@@ -145,7 +144,7 @@ void Findings::excuse_consequences(
         std::string word = harm_behind(violation, excused_);
         if (word.empty()) word = hazard_behind(violation);
         if (word.empty()) continue;
-        --counts_[static_cast<std::size_t>(check_of(violation))];
+        --counts_[std::to_underlying(check_of(violation))];
         excuse({std::move(violation), std::move(word), true});
         kept_.erase(kept_.begin() + static_cast<std::ptrdiff_t>(i));
         i = kept_.size();  // it may explain those after it

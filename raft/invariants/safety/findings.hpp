@@ -76,7 +76,7 @@ class Findings {
     void add(Check check, Violation violation);
     // Counts a violation that won't be kept, which saves describing it.
     void count_only(Check check) {
-        if (!is_skipped(check)) ++counts_[static_cast<std::size_t>(check)];
+        if (!is_skipped(check)) ++counts_[std::to_underlying(check)];
     }
 
     // From now on, violations that are lighter than this go to advice() and nowhere else: they
@@ -102,7 +102,7 @@ class Findings {
 
     // Skips the checks that need this evidence, from now on.
     void skip_without(Evidence evidence);
-    bool is_skipped(Check check) const { return is_skipped_[static_cast<std::size_t>(check)]; }
+    bool is_skipped(Check check) const { return is_skipped_[std::to_underlying(check)]; }
     // Returns the skipped checks in the order of Check, each with the evidence that it lacked.
     std::vector<SkippedCheck> skipped() const { return checks_skipped_without(missing_); }
     // Returns true if none of this evidence is missing.
@@ -119,7 +119,7 @@ class Findings {
     // Returns the violations that were kept, in the order in which they were found.
     const std::vector<Violation>& all() const { return kept_; }
     // Returns the number of violations of this check, including those that weren't kept.
-    std::uint64_t count(Check check) const { return counts_[static_cast<std::size_t>(check)]; }
+    std::uint64_t count(Check check) const { return counts_[std::to_underlying(check)]; }
     bool is_empty() const { return kept_.empty(); }
 
   private:

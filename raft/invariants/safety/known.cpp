@@ -2,6 +2,7 @@
 #include "raft/invariants/safety/known.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "raft/invariants/judge/table.hpp"
@@ -31,7 +32,7 @@ bool is_safe(EntryId entry, const ObservedCluster& cluster) {
 bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
                     const ObservedCluster& cluster) {
     return !cluster.voters_from || cluster.voters_from(entry.index).contains(server) ||
-           std::find(harm.involved.begin(), harm.involved.end(), server) != harm.involved.end();
+           std::ranges::contains(harm.involved, server);
 }
 
 // Returns true if the first server that the violation names is in this term, or in an earlier one.
@@ -74,7 +75,7 @@ bool KnownHazards::Hazard::risks_everything(const ObservedCluster& cluster) cons
     const auto has_loaded_it = [this](const ObservedServer& observed) {
         return first <= observed.loaded && observed.loaded <= reach;
     };
-    return std::any_of(cluster.servers.begin(), cluster.servers.end(), has_loaded_it);
+    return std::ranges::any_of(cluster.servers, has_loaded_it);
 }
 
 void KnownHazards::restarted(NodeId server, CastVote found) {
@@ -85,8 +86,8 @@ void KnownHazards::restarted(NodeId server, CastVote found) {
 
 std::string KnownHazards::cause_of(const Violation& violation,
                                    const ObservedCluster& cluster) const {
-    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard)
-        if (leads_to(*hazard, violation, cluster)) return hazard->word;
+    for (const Hazard& hazard : std::views::reverse(hazards_))
+        if (leads_to(hazard, violation, cluster)) return hazard.word;
     return {};
 }
 
@@ -146,9 +147,8 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
 bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
                              const ObservedCluster& cluster) {
     const auto is_about = [&](auto is_at_risk) {
-        return std::any_of(harm.entries.begin(), harm.entries.end(), [&](EntryId entry) {
-            return hazard.covers(entry) && is_at_risk(entry);
-        });
+        return std::ranges::any_of(
+            harm.entries, [&](EntryId entry) { return hazard.covers(entry) && is_at_risk(entry); });
     };
     switch (hazard.stake) {
         case AtRisk::election:
@@ -174,8 +174,8 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
 }
 
 std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& cluster) const {
-    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard)
-        if (explains(*hazard, symptom, cluster)) return hazard->word;
+    for (const Hazard& hazard : std::views::reverse(hazards_))
+        if (explains(hazard, symptom, cluster)) return hazard.word;
     return {};
 }
 
@@ -184,9 +184,9 @@ std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& clust
 // entry, so it may never send it again, or fail an assertion. Broken rules that lose no entries
 // never explain a server that stops.
 bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
-    const auto leader =
-        std::find_if(cluster.servers.begin(), cluster.servers.end(),
-                     [&](const ObservedServer& server) { return server.leads_in(hazard.term); });
+    const auto leader = std::ranges::find_if(cluster.servers, [&](const ObservedServer& server) {
+        return server.leads_in(hazard.term);
+    });
     const bool has_leader = leader != cluster.servers.end();
     if (hazard.stake == AtRisk::promised_entries || hazard.stake == AtRisk::removed_entries) {
         if (!has_leader) return false;
@@ -324,8 +324,8 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
         // `--known unobserved_violation` covers a stale read index that no client noticed. It
         // doesn't cover a wrong answer that a client got.
         if (is_early_warning(cause.property) && check_in(known.word) != cause.property) continue;
-        const bool has_answered = std::any_of(
-            servers.begin(), servers.end(), [&](NodeId id) { return known.servers.contains(id); });
+        const bool has_answered =
+            std::ranges::any_of(servers, [&](NodeId id) { return known.servers.contains(id); });
         if (cause.gravity == Gravity::harm || stake_of(cause) == AtRisk::everything ||
             (stake_of(cause) == AtRisk::lease && has_answered))
             return known.word;

@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "raft/interface/observation.hpp"
@@ -312,7 +313,7 @@ inline constexpr std::array rows = {
 inline constexpr std::size_t check_count = check_table::rows.size();
 
 constexpr const CheckRow& check_row(Check check) {
-    return check_table::rows[static_cast<std::size_t>(check)];
+    return check_table::rows[std::to_underlying(check)];
 }
 constexpr std::string_view name_of(Check check) {
     return check_row(check).name;
@@ -336,7 +337,7 @@ constexpr Harms harms_of(Check check) {
 // Returns "harm", "hazard", or "advice".
 constexpr std::string_view name_of(Gravity gravity) {
     constexpr std::array<std::string_view, 3> names = {"harm", "hazard", "advice"};
-    return names[static_cast<std::size_t>(gravity)];
+    return names[std::to_underlying(gravity)];
 }
 
 // Returns nullopt if no gravity has that name.

@@ -65,7 +65,7 @@ class Receipts {
 
     // Returns the senders of messages that have arrived after the event, or were even sent after
     // it.
-    NodeSet since(std::uint64_t event, std::uint64_t Latest::*moment) const {
+    NodeSet since(std::uint64_t event, std::uint64_t Latest::* moment) const {
         NodeSet senders;
         for (std::uint32_t sender = 1; sender < latest_.size(); ++sender)
             if (latest_[sender].*moment > event) senders.insert(node(sender));

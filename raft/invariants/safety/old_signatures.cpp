@@ -297,7 +297,7 @@ std::string old_signature(std::string_view id, const std::vector<std::string>& p
     std::string form(text_for(id, others));
     if (const std::string_view text = text_for(id, violations); !text.empty())
         form = fmt::format("{}: {}", id.substr(0, id.find('.')), text);
-    const auto needed = static_cast<std::size_t>(std::count(form.begin(), form.end(), '{'));
+    const auto needed = static_cast<std::size_t>(std::ranges::count(form, '{'));
     if (form.empty() || parts.size() < needed) return std::string(id);
     fmt::dynamic_format_arg_store<fmt::format_context> arguments;
     for (const std::string& part : parts) arguments.push_back(part);

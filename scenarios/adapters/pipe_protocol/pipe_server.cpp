@@ -123,9 +123,8 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     status.next_tick_us = frame.number();
     frame.list(server.match_index, [&] { return frame.number(); });
     frame.list(server.votes_received, [&] { return frame.number() != 0; });
-    frame.list(server.members, [&] {
-        return ww_member{frame.short_number(), frame.short_number()};
-    });
+    frame.list(server.members,
+               [&] { return ww_member{frame.short_number(), frame.short_number()}; });
     status.lease_end_us = frame.number();
     status.members_index = frame.number();
     program.expect_end(frame);

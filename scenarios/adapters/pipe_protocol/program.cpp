@@ -19,7 +19,7 @@ namespace {
 
 // Returns the text that the bytes start with.
 std::string_view text_in_front(ByteView bytes) {
-    const auto end = std::find_if(bytes.begin(), bytes.end(), [](std::uint8_t byte) {
+    const auto end = std::ranges::find_if(bytes, [](std::uint8_t byte) {
         return byte < ' ' && byte != '\n' && byte != '\t' && byte != '\r' && byte != '\033';
     });
     return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));

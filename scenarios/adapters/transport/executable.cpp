@@ -59,7 +59,7 @@ std::vector<std::string> split_simple_command(std::string_view command) {
 
 std::unique_ptr<Executable> Executable::named_by(const std::string& command) {
     std::vector<std::string> words = split_simple_command(command);
-    if (words.empty() || words.front().find('/') == std::string::npos) return nullptr;
+    if (words.empty() || !words.front().contains('/')) return nullptr;
     std::unique_ptr<Executable> executable(new Executable(std::move(words)));
     if (!executable->read_segments()) return nullptr;
     for (const Elf64_Phdr& segment : executable->segments_)
@@ -105,8 +105,8 @@ bool Executable::mentions_mailbox(const Elf64_Phdr& segment) const {
 }
 
 bool Executable::load() const {
-    return std::all_of(segments_.begin(), segments_.end(),
-                       [this](const Elf64_Phdr& segment) { return load(segment); });
+    return std::ranges::all_of(segments_,
+                               [this](const Elf64_Phdr& segment) { return load(segment); });
 }
 
 void Executable::unload() const {

@@ -70,8 +70,7 @@ int stop_calls_of_this_thread() {
 
 // Returns the path that the call names, as this process reaches it, or an empty string.
 std::string path_in(const seccomp_notif& call) {
-    const bool has_folder =
-        std::count(calls_with_path.begin(), calls_with_path.end(), call.data.nr) == 0;
+    const bool has_folder = !std::ranges::contains(calls_with_path, call.data.nr);
     const int memory = ::open(fmt::format("/proc/{}/mem", call.pid).c_str(), O_RDONLY | O_CLOEXEC);
     if (memory < 0 && (errno == EACCES || errno == EPERM))
         note_breach("a process of the older version can't be watched; run it all as one user");

@@ -54,10 +54,9 @@ std::vector<TaskState> states_in(const std::string& folder) {
 
 bool is_asleep(pid_t process) {
     const std::vector<TaskState> threads = states_in(fmt::format("/proc/{}/task", process));
-    return !threads.empty() &&
-           std::none_of(threads.begin(), threads.end(), [](const TaskState& thread) {
-               return thread.letter == 'R' || thread.letter == 'T' || thread.letter == 't';
-           });
+    return !threads.empty() && std::ranges::none_of(threads, [](const TaskState& thread) {
+        return thread.letter == 'R' || thread.letter == 'T' || thread.letter == 't';
+    });
 }
 
 std::vector<pid_t> threads_of(pid_t process) {

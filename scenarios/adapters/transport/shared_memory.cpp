@@ -67,7 +67,7 @@ class SharedMemory final : public Transport {
     }
 
     bool write(ByteView bytes) override {
-        unsent_.insert(unsent_.end(), bytes.begin(), bytes.end());
+        unsent_.append_range(bytes);
         return true;
     }
 

@@ -14,6 +14,7 @@
 #include <array>
 #include <atomic>
 #include <csignal>
+#include <utility>
 
 #include "scenarios/adapters/transport/transport.hpp"
 
@@ -155,7 +156,7 @@ int enter_program(void*) {
                  :
                  : "a"(initial_stack), "c"(first_instruction)
                  : "memory");
-    __builtin_unreachable();
+    std::unreachable();
 }
 
 // Starts the program's process, and returns its status once it has ended. Meanwhile, our code runs
@@ -214,7 +215,7 @@ void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words)
     has_started = false;
     first_instruction = entry;
     initial_stack = &stack_for_program.words[half];
-    std::copy(words.begin(), words.end(), initial_stack);
+    std::ranges::copy(words, initial_stack);
     our_process = ::getpid();
     ours.thread_pointer = current_thread_pointer();
     note_handlers(ours);

@@ -12,8 +12,7 @@ namespace whitewater::scenarios {
 std::span<const Budget> all_budgets() {
     static constexpr auto joined = [] {
         std::array<Budget, budgets.size() + duties::table.size()> both{};
-        std::copy(duties::table.begin(), duties::table.end(),
-                  std::copy(budgets.begin(), budgets.end(), both.begin()));
+        std::ranges::copy(duties::table, std::copy(budgets.begin(), budgets.end(), both.begin()));
         return both;
     }();
     return joined;

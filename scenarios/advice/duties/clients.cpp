@@ -148,9 +148,8 @@ bool answers_at_once(const TrackedEvent& answer) {
 void close_read(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     std::vector<LeaderState::Read>& reads = server.leading.reads;
-    const auto read = std::find_if(reads.begin(), reads.end(), [&](const auto& open_read) {
-        return open_read.op == event.record.op;
-    });
+    const auto read = std::ranges::find_if(
+        reads, [&](const auto& open_read) { return open_read.op == event.record.op; });
     if (read == reads.end()) return;
     const bool is_served_at_once =
         answers_at_once(event) && event.message->answer == TrackedMessage::Answer::yes;

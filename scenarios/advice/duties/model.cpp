@@ -41,7 +41,7 @@ Trigger trigger_of(const sim::Record& record) {
         return triggers;
     }();
     if (record.kind != Kind::send && record.kind != Kind::deliver)
-        return by_kind[static_cast<std::size_t>(record.kind)];
+        return by_kind[std::to_underlying(record.kind)];
     if (is_client(record.node) || record.peer == nobody) return Trigger::nothing;
     if (record.kind == Kind::send)
         return is_node(record.peer) ? Trigger::sends : Trigger::answers_client;

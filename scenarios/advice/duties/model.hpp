@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "raft/invariants/judge/traits.hpp"
 #include "scenarios/advice/budgets/counts.hpp"
@@ -78,9 +79,7 @@ class Model {
     sim::Seq seq() const { return seq_; }
     TrackedServer& operator[](NodeId id) { return servers_[id.value]; }
     bool has(Feature feature) const { return !lacking_.contains(feature); }
-    bool is_reported(raft::Evidence what) const {
-        return !unreported_[static_cast<std::size_t>(what)];
-    }
+    bool is_reported(raft::Evidence what) const { return !unreported_[std::to_underlying(what)]; }
     // Returns the client's operation if it is a read that needs no entry.
     OperationId read_of(NodeId client) const { return reads_[client.value]; }
     bool is_current(NodeId client, OperationId op) const { return invoked_[client.value] == op; }

@@ -278,7 +278,7 @@ struct TrackedServer : VolatileState {
     // Returns the highest value of `field` that a quorum has reached, with `own` for the leader
     // itself. REQUIRES: this server leads.
     template <class T>
-    T reached_by_quorum(T Peer::*field, T own) const {
+    T reached_by_quorum(T Peer::* field, T own) const {
         if (members.new_voters().is_empty()) return own;
         return members.reached(
             [&](NodeId voter) { return voter == id ? own : leading.peers[voter.value].*field; });

@@ -163,8 +163,8 @@ void Elections::on_leader_sent(const Record& event, Server& leader) {
     if (!at_.setup.raft.check_quorum || leader.is_stale || !at_[event.node].is_punctual) return;
     const Time long_ago = event.time - at_.setup.raft.election.max * 3;
     if (at_[event.node].role_began > long_ago) return;
-    const auto in_contact = std::count_if(leader.heard.begin(), leader.heard.end(),
-                                          [&](const auto& peer) { return peer.second > long_ago; });
+    const auto in_contact = std::ranges::count_if(
+        leader.heard, [&](const auto& peer) { return peer.second > long_ago; });
     leader.is_stale = in_contact < at_.setup.nodes / 2;
     if (leader.is_stale) ++at_.cost(Waste::stale_leaders).needless;
 }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "kv/store/trace_schema.hpp"
@@ -21,7 +22,7 @@ inline bool is(const sim::Record& event, kv::TraceKind kind) {
     return event.kind == static_cast<sim::Kind>(kind);
 }
 inline bool carries(const sim::Record& event, raft::MessageKind kind) {
-    return event.label == static_cast<std::uint8_t>(kind);
+    return event.label == std::to_underlying(kind);
 }
 
 // The state that all meters share. They see each event before this does.
@@ -40,7 +41,7 @@ class Situation {
     void follow_details(sim::Details of_last_event);
 
     const Server& operator[](NodeId id) const { return servers_[id.value]; }
-    Cost& cost(Waste waste) { return costs[static_cast<std::size_t>(waste)]; }
+    Cost& cost(Waste waste) { return costs[std::to_underlying(waste)]; }
     // Returns true if neither faults nor settings have caused trouble for three election timeouts.
     bool is_healthy(Time now) const { return now >= healthy_from_; }
 

@@ -229,7 +229,7 @@ class Weaver {
   private:
     // Returns the source from `begin` to `end` with all edits, which lie in there.
     std::string render(std::size_t begin, std::size_t end, std::vector<Edit> edits) const {
-        std::sort(edits.begin(), edits.end(), [](const Edit& a, const Edit& b) {
+        std::ranges::sort(edits, [](const Edit& a, const Edit& b) {
             if (a.begin != b.begin) return a.begin < b.begin;
             if (a.is_insertion() != b.is_insertion()) return a.is_insertion();
             if (a.end != b.end) return a.end > b.end;
@@ -294,7 +294,7 @@ std::string table_of(const std::vector<std::string>& names) {
 }
 
 void weave_all(const fs::path& project, const fs::path& output, std::vector<fs::path> files) {
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     std::vector<std::string> names;
     std::map<std::string, std::vector<Change>> by_source;
     for (const fs::path& file : files) {
@@ -307,7 +307,7 @@ void weave_all(const fs::path& project, const fs::path& output, std::vector<fs::
         const std::string source = read(project / path);
         std::vector<Edit> edits;
         for (const Change& change : touching) {
-            const auto name = std::find(names.begin(), names.end(), change.bug);
+            const auto name = std::ranges::find(names, change.bug);
             try {
                 edits.push_back(locate(change, source));
                 if (name != names.end())

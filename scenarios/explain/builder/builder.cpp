@@ -73,7 +73,7 @@ Statement ExplanationBuilder::unnoticed() {
              ResultWord{result.label} == ResultWord::value) &&
             result.term != 0;
         if (is_acknowledged_write && !is_held(call.result) &&
-            std::none_of(call.proposals.begin(), call.proposals.end(), is_held))
+            std::ranges::none_of(call.proposals, is_held))
             lost.insert(call.result);
     }
     const Duration span = trace_.event(last).time - detected_.findings.verdict()->at;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <utility>
 
 #include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
@@ -15,7 +16,7 @@ namespace whitewater::kv {
 namespace {
 
 bool is_arrival(const Record& event, MessageKind kind) {
-    return event.kind == Kind::deliver && event.label == static_cast<std::uint8_t>(kind);
+    return event.kind == Kind::deliver && event.label == std::to_underlying(kind);
 }
 
 // Returns the arrival of the request that an acknowledgment or a vote answers; 0 if there is none.

@@ -248,7 +248,7 @@ void ExplanationBuilder::add_votes(Seq election) {
     std::erase_if(votes,
                   [&](const auto& vote) { return unused.contains(trace_.event(vote.seq).node); });
     const auto is_wrong = [](const Statement& vote) { return !vote.gist.empty(); };
-    const bool has_wrong_one = std::any_of(votes.begin(), votes.end(), is_wrong);
+    const bool has_wrong_one = std::ranges::any_of(votes, is_wrong);
     for (const Statement& vote : votes)
         if (is_wrong(vote) == has_wrong_one)
             steps_.add(has_wrong_one ? essential : context, {vote});
@@ -270,9 +270,9 @@ void ExplanationBuilder::add_miscounted_vote(const Record& counted) {
 // both.
 void ExplanationBuilder::add_rival_election(Seq election) {
     const std::uint64_t term = trace_.event(election).term;
-    const auto earlier =
-        std::find_if(trace_.elections().begin(), trace_.elections().end(),
-                     [&](Seq seq) { return seq < election && trace_.event(seq).term == term; });
+    const auto earlier = std::ranges::find_if(trace_.elections(), [&](Seq seq) {
+        return seq < election && trace_.event(seq).term == term;
+    });
     if (earlier == trace_.elections().end()) return;
     add_election(*earlier, essential);
     const NodeSet votes = ballots_of(trace_, election).votes;

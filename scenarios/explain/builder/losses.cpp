@@ -114,7 +114,7 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
     // The explanation follows the write that a wrong answer missed. Another lost entry is explained
     // only if a violation names it, and then only briefly.
     const std::vector<raft::Violation>& all = detected_.findings.all();
-    const bool is_named = std::any_of(all.begin(), all.end(), [&](const raft::Violation& each) {
+    const bool is_named = std::ranges::any_of(all, [&](const raft::Violation& each) {
         return each.event == seen && is_about(each, lost);
     });
     if (!is_named) return;
@@ -272,8 +272,7 @@ void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
     for (const NodeId server : trace_.servers()) {
         const Term term = trace_.server(server, found.event).term_at(index);
         const bool differs = term != Term{} && term != mine.term;
-        const bool is_involved =
-            std::find(found.involved.begin(), found.involved.end(), server) != found.involved.end();
+        const bool is_involved = std::ranges::contains(found.involved, server);
         if (differs && (is_involved || !other)) other = EntryId{term, index};
     }
     if (!other) return;

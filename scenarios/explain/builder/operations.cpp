@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
@@ -40,8 +41,7 @@ Seq decisive_proposal(const TraceIndex& trace, const Call& call) {
         const Seq executed = trace.executed(entry_of(trace.event(proposed)));
         return executed == 0 ? trace.last() + 1 : executed;
     };
-    const auto best = std::min_element(call.proposals.begin(), call.proposals.end(),
-                                       [&](Seq one, Seq other) { return rank(one) < rank(other); });
+    const auto best = std::ranges::min_element(call.proposals, {}, rank);
     return best == call.proposals.end() ? 0 : *best;
 }
 
@@ -72,8 +72,7 @@ void ExplanationBuilder::add_contradiction(const linearizability::Violation& vio
             calls.push_back(call);
     if (calls.empty() || calls.size() < violation.core.size()) return;
     const Seq wrong = calls.front()->result;
-    std::sort(calls.begin(), calls.end(),
-              [](const Call* a, const Call* b) { return a->invoke < b->invoke; });
+    std::ranges::sort(calls, {}, &Call::invoke);
     std::set<Seq> answers;
     for (std::size_t i = 0; i < calls.size(); ++i) {
         if (i < max_operations || calls[i]->result == wrong) add_operation(*calls[i]);
@@ -93,7 +92,7 @@ void ExplanationBuilder::add_contradiction(const linearizability::Violation& vio
 void ExplanationBuilder::add_real_time_order(const linearizability::Violation& violation,
                                              std::vector<Statement>& statements) {
     const auto is_in_core = [&](OperationId op) {
-        return std::find(violation.core.begin(), violation.core.end(), op) != violation.core.end();
+        return std::ranges::contains(violation.core, op);
     };
     for (const Edge& edge : violation.edges) {
         const Call* from = trace_.call(edge.from);
@@ -183,13 +182,13 @@ void ExplanationBuilder::add_stranded_write(Seq proposal, Seq end) {
     add_active_partition(proposal);
     const Record& proposed = trace_.event(proposal);
     const std::vector<Seq>& elections = trace_.elections();
-    const auto rival = std::find_if(elections.begin(), elections.end(), [&](Seq seq) {
+    const auto rival = std::ranges::find_if(elections, [&](Seq seq) {
         return seq > proposal && trace_.event(seq).term > proposed.term;
     });
     if (rival != elections.end() && *rival < end) add_election(*rival, detail);
     const Seq stepped_down = trace_.next(proposed.node, proposal, [](const Record& each) {
         return has_kind(each, TraceKind::role_changed) &&
-               each.label == static_cast<std::uint8_t>(raft::Role::follower);
+               each.label == std::to_underlying(raft::Role::follower);
     });
     add_event(detail, stepped_down);
     add_lost_copies(entry_of(proposed), proposal);
@@ -253,7 +252,7 @@ Statement ExplanationBuilder::fate_of(const Call& call) {
 // contains one, or if none ever did.
 Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
     const auto is_held = [&](NodeId server, Seq seq) {
-        return std::any_of(call.proposals.begin(), call.proposals.end(), [&](Seq proposed) {
+        return std::ranges::any_of(call.proposals, [&](Seq proposed) {
             return trace_.has_entry(server, entry_of(trace_.event(proposed)), seq);
         });
     };

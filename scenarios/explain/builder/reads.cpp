@@ -112,7 +112,7 @@ void ExplanationBuilder::add_active_partition(Seq seq) {
         if (event.kind == Kind::fault_off) ended.push_back(event.a);
         const bool is_active = event.kind == Kind::fault_on &&
                                sim::row_of(event).label == "partition" &&
-                               std::find(ended.begin(), ended.end(), event.a) == ended.end();
+                               !std::ranges::contains(ended, event.a);
         if (is_active) return add_event(detail, earlier);
     }
 }

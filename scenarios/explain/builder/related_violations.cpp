@@ -55,7 +55,7 @@ const sim::Record* wrong_read(const sim::TraceFinding& answer, const raft::Cause
 bool is_lease_behind(const Violation& violation, const sim::Record& read, const sim::Trace& trace) {
     const std::vector<NodeId>& servers = violation.involved;
     if (violation.property != name_of(raft::Check::exclusive_lease) || violation.event > read.seq ||
-        std::count(servers.begin(), servers.end(), read.node) == 0)
+        !std::ranges::contains(servers, read.node))
         return false;
     for (Seq seq = violation.event + 1; seq < read.seq; ++seq) {
         const sim::Record& event = trace.records[seq - 1];
@@ -86,29 +86,25 @@ raft::Findings related_violations(const raft::Findings& violations, const sim::T
     if (trace.findings.empty() || violations.is_empty()) return violations;
     const raft::Causes causes = causes_in(trace);
     std::vector<Violation> related;
-    const auto add = [&](const std::vector<Violation>& more) {
-        related.insert(related.end(), more.begin(), more.end());
-    };
     const Violation* leading = leading_violation(violations, trace);
     const sim::TraceFinding* answer = wrong_answer_in(trace);
     const sim::Record* read = answer == nullptr ? nullptr : wrong_read(*answer, causes, trace);
-    if (leading != nullptr) add(causes.leading_to(leading->event));
-    if (read != nullptr) add(causes.leading_to(read->seq));
-    if (leading == nullptr && answer == nullptr) add(causes.leading_to_stop());
+    if (leading != nullptr) related.append_range(causes.leading_to(leading->event));
+    if (read != nullptr) related.append_range(causes.leading_to(read->seq));
+    if (leading == nullptr && answer == nullptr) related.append_range(causes.leading_to_stop());
     for (const Violation& violation : violations.all()) {
         const bool is_later = leading != nullptr && violation.event >= leading->event &&
                               (violation.event == leading->event || !is_about_read(violation));
         if (is_later || (read != nullptr && is_lease_behind(violation, *read, trace)))
             related.push_back(violation);
     }
-    std::stable_sort(related.begin(), related.end(),
-                     [](const Violation& a, const Violation& b) { return a.event < b.event; });
+    std::ranges::stable_sort(related, {}, &Violation::event);
     raft::Findings kept;
     for (const Violation& violation : related) {
         const auto is_same = [&](const Violation& other) {
             return other.event == violation.event && other.sentence == violation.sentence;
         };
-        if (std::none_of(kept.all().begin(), kept.all().end(), is_same))
+        if (std::ranges::none_of(kept.all(), is_same))
             kept.add(raft::check_of(violation), violation);
     }
     return kept;

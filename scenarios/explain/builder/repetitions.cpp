@@ -138,7 +138,7 @@ std::vector<const Call*> ExplanationBuilder::related_calls(
     const linearizability::Violation& violation) const {
     std::vector<const Call*> calls;
     const auto note = [&](const Call* call) {
-        const bool is_new = std::find(calls.begin(), calls.end(), call) == calls.end();
+        const bool is_new = !std::ranges::contains(calls, call);
         if (call != nullptr && is_new) calls.push_back(call);
     };
     for (const OperationId op : violation.core) note(trace_.call(op));

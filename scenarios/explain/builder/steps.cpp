@@ -150,9 +150,8 @@ std::vector<Step> without_repetition(std::vector<Step> steps) {
     std::vector<Statement> made;
     for (Step& step : steps) {
         std::erase_if(step.statements, [&](const Statement& statement) {
-            const bool is_made = std::any_of(made.begin(), made.end(), [&](const auto& earlier) {
-                return is_implied(statement, earlier);
-            });
+            const bool is_made = std::ranges::any_of(
+                made, [&](const auto& earlier) { return is_implied(statement, earlier); });
             made.push_back(statement);
             return is_made;
         });
@@ -163,14 +162,14 @@ std::vector<Step> without_repetition(std::vector<Step> steps) {
 
 void Steps::add(Step::Importance importance, std::vector<Statement> statements) {
     Step added{std::move(statements), importance};
-    const auto same = std::find_if(steps_.begin(), steps_.end(), [&](const Step& step) {
+    const auto same = std::ranges::find_if(steps_, [&](const Step& step) {
         return step.seq() == added.seq() && step.topic() == added.topic();
     });
     if (same == steps_.end()) return steps_.push_back(std::move(added));
     same->importance = std::max(same->importance, importance);
     for (Statement& statement : added.statements) {
         const auto says_it = [&](const Statement& known) { return say_the_same(known, statement); };
-        if (std::none_of(same->statements.begin(), same->statements.end(), says_it))
+        if (std::ranges::none_of(same->statements, says_it))
             same->statements.push_back(std::move(statement));
     }
 }
@@ -178,11 +177,11 @@ void Steps::add(Step::Importance importance, std::vector<Statement> statements) 
 std::vector<Step> Steps::in_order() const {
     std::vector<Step> sorted = steps_;
     // add() has merged the steps that are equal in both.
-    std::sort(sorted.begin(), sorted.end(), [](const Step& a, const Step& b) {
+    std::ranges::sort(sorted, [](const Step& a, const Step& b) {
         return std::pair(a.seq(), a.topic()) < std::pair(b.seq(), b.topic());
     });
     const auto part_of = [this](const Step& step) {
-        return std::lower_bound(borders_.begin(), borders_.end(), step.seq());
+        return std::ranges::lower_bound(borders_, step.seq());
     };
     std::vector<Step> merged;
     for (Step& step : sorted) {

@@ -33,7 +33,7 @@ Seq last_event_of_failure(const TraceIndex& trace, const std::vector<Step>& expl
 // Returns true if this step of the explanation only says that events happened, and draws no
 // conclusion.
 bool only_lists_events(const Step& step) {
-    return std::all_of(step.statements.begin(), step.statements.end(), [](const Statement& told) {
+    return std::ranges::all_of(step.statements, [](const Statement& told) {
         return told.topic == Topic::event || told.topic == Topic::step;
     });
 }
@@ -165,7 +165,7 @@ class Story {
     // Adds the sentence to the result, together with the scenario's steps up to the event `last`
     // that have no sentence yet.
     void tell(Step sentence, Seq last) {
-        const auto end = std::upper_bound(pending_steps_.begin(), pending_steps_.end(), last);
+        const auto end = std::ranges::upper_bound(pending_steps_, last);
         for (auto step = pending_steps_.begin(); step != end; ++step)
             if (!trace_.is(*step, StepKind::closing))
                 sentence.statements.push_back(quoted_step(trace_, *step));
@@ -211,8 +211,8 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
                                 Seq first_violation) {
     const Seq horizon = last_event_of_failure(trace, explanation);
     const std::vector<Seq> scenario = scenario_steps(trace, horizon);
-    const bool has_chaos = std::any_of(scenario.begin(), scenario.end(),
-                                       [&](Seq step) { return trace.is(step, StepKind::chaos); });
+    const bool has_chaos =
+        std::ranges::any_of(scenario, [&](Seq step) { return trace.is(step, StepKind::chaos); });
     if (scenario.size() > max_scenario_steps) return explanation;
     Steps events;
     // Sentences must not merge across a scenario's step, because Story puts that step between them.

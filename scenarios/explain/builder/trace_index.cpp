@@ -2,6 +2,7 @@
 #include "scenarios/explain/builder/trace_index.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
@@ -141,7 +142,7 @@ Statement TraceIndex::happened(Seq seq) const {
 
 bool TraceIndex::is_election(Seq seq) const {
     return is(seq, TraceKind::role_changed) &&
-           event(seq).label == static_cast<std::uint8_t>(raft::Role::leader);
+           event(seq).label == std::to_underlying(raft::Role::leader);
 }
 
 const Call* TraceIndex::call(OperationId op) const {

@@ -46,8 +46,7 @@ std::string summary_of_violation(const Violation& violation) {
     constexpr std::ptrdiff_t min_words = 10;
     std::string action = first_sentence_of(violation.sentence);
     const std::optional<raft::Check> check = raft::check_named(violation.property);
-    if (!check || raft::is_property(*check) ||
-        std::count(action.begin(), action.end(), ' ') >= min_words)
+    if (!check || raft::is_property(*check) || std::ranges::count(action, ' ') >= min_words)
         return action;
     action.pop_back();
     return fmt::format("{}, but in a correct Raft, {}.", action, raft::check_row(*check).meaning);
@@ -88,7 +87,7 @@ const Violation* first_serious_violation(const raft::Findings& findings) {
 }
 
 bool ExplanationBuilder::is_about(const Violation& found, EntryId entry) {
-    return std::find(found.entries.begin(), found.entries.end(), entry) != found.entries.end();
+    return std::ranges::contains(found.entries, entry);
 }
 
 // A violated rule that follows the first violated property explains nothing, so it is left out.
@@ -148,7 +147,7 @@ void ExplanationBuilder::add_violation(const Violation& found) {
             known = circumstances_of(trace_, seen.seq);
         else if (seen.cause != trace_.event(earliest.event).cause)
             known = trigger_of(trace_, seen.seq);
-        told.insert(told.end(), known.begin(), known.end());
+        told.append_range(known);
     }
     // n1 learns of term 3, and removes its own entries before it gives up the role of leader.
     if (check == raft::Check::leader_append_only && term_it_led(trace_, seen.seq) != Term{})
@@ -210,7 +209,7 @@ void ExplanationBuilder::add_lease(NodeId server, Seq event) {
 // one.
 void ExplanationBuilder::add_later_lease_holder(const Violation& found) {
     const std::vector<Seq>& elections = trace_.elections();
-    const auto next = std::upper_bound(elections.begin(), elections.end(), found.event);
+    const auto next = std::ranges::upper_bound(elections, found.event);
     if (next == elections.begin()) return;
     add_election(*std::prev(next), essential);
     for (Statement& vote : votes_for(trace_, *std::prev(next))) {
@@ -406,7 +405,7 @@ void ExplanationBuilder::add_scenario_failure() {
     }
     if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
     const std::vector<Statement> known = circumstances_of_stop(trace_, *finding);
-    told.insert(told.end(), known.begin(), known.end());
+    told.append_range(known);
     steps_.add(essential, std::move(told));
 }
 

@@ -127,7 +127,7 @@ std::string outcome_clause(MessageKind kind, const Reception& answer, NodeSet pe
     const std::string names = list_of(peers);
     switch (answer.fate) {
         case Reception::Fate::lost:
-            if (answer.reason != static_cast<std::uint8_t>(sim::DropCause::down))
+            if (answer.reason != std::to_underlying(sim::DropCause::down))
                 return "those to " + names + " were lost";
             return fmt::format("{} {} down", names, peers.size() == 1 ? "was" : "were");
         case Reception::Fate::ignored:
@@ -170,10 +170,9 @@ std::string requests_phrase(MessageKind kind, const std::vector<Reception>& answ
                                           "", "sent a request", "", "", "asked for a read index"},
                                static_cast<std::uint64_t>(kind));
     if (count == 1) return fmt::format("{} once: {}", verb, outcomes);
-    const bool is_uneven = kind != MessageKind::request &&
-                           std::any_of(answers.begin(), answers.end(), [count](const auto& answer) {
-                               return answer.sent != count;
-                           });
+    const bool is_uneven =
+        kind != MessageKind::request &&
+        std::ranges::any_of(answers, [count](const auto& answer) { return answer.sent != count; });
     const bool is_per_server = kind != MessageKind::request && answers.size() > 1;
     return fmt::format("{} {}{} times{}: {}", verb, is_uneven ? "up to " : "", count,
                        is_per_server ? " per server" : "", outcomes);
@@ -255,10 +254,9 @@ void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Ste
 // waits.
 void add_waits(TraceIndex& trace, Steps& steps) {
     const Seq since = middle_of_last_step(trace);
-    const bool has_leader =
-        std::any_of(trace.elections().begin(), trace.elections().end(), [&](Seq won) {
-            return trace.server(trace.event(won).node, trace.last()).role == raft::Role::leader;
-        });
+    const bool has_leader = std::ranges::any_of(trace.elections(), [&](Seq won) {
+        return trace.server(trace.event(won).node, trace.last()).role == raft::Role::leader;
+    });
     std::size_t added = 0;
     for (const NodeId server : trace.servers()) {
         if (!trace.server(server, trace.last()).is_up) continue;
@@ -274,9 +272,8 @@ void add_waits(TraceIndex& trace, Steps& steps) {
             steps.add(Step::Importance::essential, {wait, *replies});
     }
     // Only a call that was already open at `since` has waited long enough to show the stall.
-    const auto open_call =
-        std::find_if(trace.calls().begin(), trace.calls().end(),
-                     [&](const Call& call) { return call.result == 0 && call.invoke <= since; });
+    const auto open_call = std::ranges::find_if(
+        trace.calls(), [&](const Call& call) { return call.result == 0 && call.invoke <= since; });
     if (!has_leader || open_call == trace.calls().end()) return;
     if (const Statement wait = wait_of(trace, open_call->client, since); wait.topic == Topic::wait)
         steps.add(Step::Importance::essential, {wait});

@@ -132,8 +132,8 @@ class Diagram {
 std::string mermaid_text(const std::string& text) {
     std::string result;
     for (const char c : printable(text)) {
-        const auto lookalike = std::find_if(lookalikes.begin(), lookalikes.end(),
-                                            [&](const auto& pair) { return pair.first == c; });
+        const auto lookalike =
+            std::ranges::find_if(lookalikes, [&](const auto& pair) { return pair.first == c; });
         const bool is_doubled = (c == '%' || c == '$') && result.ends_with(c);
         if (is_doubled) result += ' ';
         if (lookalike == lookalikes.end())

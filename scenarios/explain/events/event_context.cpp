@@ -82,9 +82,8 @@ const EventContext::Request* EventContext::request_of(OperationId operation) con
 }
 
 const EventContext::Subject* EventContext::subject_of(sim::Seq seq) const {
-    const auto found =
-        std::partition_point(subjects_.begin(), subjects_.end(),
-                             [seq](const auto& subject) { return subject.first < seq; });
+    const auto found = std::ranges::partition_point(
+        subjects_, [seq](const auto& subject) { return subject.first < seq; });
     return found == subjects_.end() || found->first != seq ? nullptr : &found->second;
 }
 
@@ -99,7 +98,7 @@ bool EventContext::is_help_of_elect(const sim::Record& record) const {
 }
 
 bool has_ambiguous_entries(const sim::Trace& trace) {
-    return std::any_of(trace.findings.begin(), trace.findings.end(), [](const auto& finding) {
+    return std::ranges::any_of(trace.findings, [](const auto& finding) {
         return finding.id == "log_matching.different_contents";
     });
 }

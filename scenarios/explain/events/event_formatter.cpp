@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
@@ -35,7 +36,7 @@ std::string number_text(std::uint64_t value) {
 
 std::string with_underscores(std::string_view name) {
     std::string text(name);
-    std::replace(text.begin(), text.end(), ' ', '_');
+    std::ranges::replace(text, ' ', '_');
     return text;
 }
 
@@ -58,7 +59,7 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
       traits_(kv::traits_in(trace)),
       phrases_(256, nullptr) {
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
-        phrases_[static_cast<std::size_t>(row.kind)] = phrase_for(with_underscores(row.name));
+        phrases_[std::to_underlying(row.kind)] = phrase_for(with_underscores(row.name));
     context_.follow(trace);
 }
 
@@ -66,7 +67,7 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
 // replaces the usual one for a Raft whose log is hidden, for some kinds of crashes and file calls,
 // and for an applied entry that had no effect.
 const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
-    const EventPhrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
+    const EventPhrase* const phrase = phrases_[std::to_underlying(record.kind)];
     if (phrase != nullptr && traits_.hides_log)
         if (const auto* variant = phrase_for(fmt::format("hidden {}", phrase->kind)))
             return variant;
@@ -172,8 +173,7 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
         if (traits_.has_own_state && has_kind(record, kv::TraceKind::result) &&
             label.text == "timeout")
             label.text = "unknown";
-        if (wording_ == Wording::sentences)
-            std::replace(label.text.begin(), label.text.end(), '_', ' ');
+        if (wording_ == Wording::sentences) std::ranges::replace(label.text, '_', ' ');
         return label;
     }
     if (placeholder == "term") return {raft::term_text({record.term}), record.term == 0};

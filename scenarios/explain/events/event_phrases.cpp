@@ -172,8 +172,7 @@ constexpr std::array word_meanings = {
 };
 
 const EventPhrase* phrase_in(std::span<const EventPhrase> table, std::string_view kind) {
-    const auto found = std::find_if(table.begin(), table.end(),
-                                    [&](const EventPhrase& phrase) { return phrase.kind == kind; });
+    const auto found = std::ranges::find(table, kind, &EventPhrase::kind);
     return found == table.end() ? nullptr : &*found;
 }
 
@@ -235,7 +234,7 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
     const auto word = [&](TraceDetail key) {
         std::string text = word_or_number(names.of(static_cast<sim::DetailKey>(key)).words,
                                           details.find(key).value_or(0));
-        std::replace(text.begin(), text.end(), '_', ' ');
+        std::ranges::replace(text, '_', ' ');
         return text;
     };
     const bool has_reason = details.find(TraceDetail::reason).has_value();

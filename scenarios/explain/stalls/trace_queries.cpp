@@ -84,7 +84,7 @@ CitedFact TraceQueries::state(NodeId server, Seq moment) const {
         }
         log.back().first = index;
     }
-    std::reverse(log.begin(), log.end());
+    std::ranges::reverse(log);
     return state;
 }
 

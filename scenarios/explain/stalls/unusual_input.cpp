@@ -1,6 +1,7 @@
 // Says whether the message behind a decision was late, duplicated, or from an earlier term, and
 // why.
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "scenarios/explain/stalls/decisions.hpp"
@@ -103,9 +104,8 @@ bool is_overtaken(const TraceQueries& run, const Record& arrival) {
 std::optional<Statement> origin_of_repetition(const TraceQueries& run, const Record& applied) {
     const Call* call = run.index().call(run.index().operation_in(entry_of(applied)));
     if (call == nullptr) return {};
-    const auto again = std::find_if(call->proposals.begin(), call->proposals.end(), [&](Seq seq) {
-        return entry_of(run[seq]) == entry_of(applied);
-    });
+    const auto again = std::ranges::find_if(
+        call->proposals, [&](Seq seq) { return entry_of(run[seq]) == entry_of(applied); });
     const auto was_executed = [&](Seq seq) {
         const Seq executed = run.index().executed(entry_of(run[seq]));
         return executed != 0 && executed < applied.seq;
@@ -114,8 +114,7 @@ std::optional<Statement> origin_of_repetition(const TraceQueries& run, const Rec
         std::none_of(call->proposals.begin(), again, was_executed))
         return {};
     const Record& arrival = run[run[*again].cause];
-    if (arrival.kind != Kind::deliver || arrival.label != static_cast<std::uint8_t>(request))
-        return {};
+    if (arrival.kind != Kind::deliver || arrival.label != std::to_underlying(request)) return {};
     if (shows(MessageFate::repeated, arrival)) {
         Statement copy{arrival.seq};
         copy.add("The request for that entry was a duplicate of one that {0.node} had sent",

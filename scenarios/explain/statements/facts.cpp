@@ -6,7 +6,7 @@
 
 namespace whitewater::kv {
 
-EventPattern EventPattern::where(std::uint64_t EventPattern::*field, std::uint64_t value) const {
+EventPattern EventPattern::where(std::uint64_t EventPattern::* field, std::uint64_t value) const {
     EventPattern narrower = *this;
     narrower.*field = value;
     return narrower;

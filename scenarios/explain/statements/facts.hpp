@@ -26,7 +26,7 @@ struct EventPattern {
     EventPattern labeled(Label label) const {
         return where(&EventPattern::labels, labels | 1U << static_cast<unsigned>(label));
     }
-    EventPattern where(std::uint64_t EventPattern::*field, std::uint64_t value) const;
+    EventPattern where(std::uint64_t EventPattern::* field, std::uint64_t value) const;
     // Requires that the event's peer is `other`.
     EventPattern with(NodeId other) const;
     // Requires a reply that says yes, or one that says no.

@@ -171,7 +171,7 @@ std::vector<sim::Seq> Statement::events() const {
     std::vector<sim::Seq> events{seq};
     for (const CitedFact& fact : facts) {
         const auto* cited = std::get_if<CitedEvent>(&fact);
-        if (cited != nullptr && std::count(events.begin(), events.end(), cited->record.seq) == 0)
+        if (cited != nullptr && !std::ranges::contains(events, cited->record.seq))
             events.push_back(cited->record.seq);
     }
     return events;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
@@ -15,7 +16,7 @@ std::uint64_t field_at(const sim::Trace& trace, NodeId server, Field field, sim:
     std::uint64_t value = 0;
     for (const sim::Fact& change : trace.facts) {
         if (change.seq > moment) break;
-        if (change.entity == server && change.field == static_cast<std::uint8_t>(field))
+        if (change.entity == server && change.field == std::to_underlying(field))
             value = change.after;
     }
     return value;
@@ -77,8 +78,7 @@ bool confirms(const sim::Trace& trace, const CitedEvent& cited) {
     };
     const sim::Details details = trace.details_of(event.msg);
     return fields(event) == fields(cited.record) && trace.text_of(event.seq) == cited.text &&
-           trace.text_of(event.msg) == cited.words &&
-           std::equal(details.begin(), details.end(), cited.details.begin(), cited.details.end()) &&
+           trace.text_of(event.msg) == cited.words && std::ranges::equal(details, cited.details) &&
            (!cited.pattern || cited.pattern->matches(trace, event));
 }
 
@@ -126,15 +126,14 @@ bool confirms(const sim::Trace& trace, const EntryCopy& copy) {
 }
 
 bool confirms(const sim::Trace& trace, const ExitMessage& words) {
-    return !trace.findings.empty() &&
-           trace.findings.front().sentence.find(words.text) != std::string::npos;
+    return !trace.findings.empty() && trace.findings.front().sentence.contains(words.text);
 }
 
 }  // namespace
 
 bool is_confirmed(const Statement& statement, const sim::Trace& trace) {
     if (statement.seq == 0 || statement.seq > trace.records.size()) return false;
-    return std::all_of(statement.facts.begin(), statement.facts.end(), [&](const CitedFact& cited) {
+    return std::ranges::all_of(statement.facts, [&](const CitedFact& cited) {
         return std::visit([&](const auto& fact) { return confirms(trace, fact); }, cited);
     });
 }

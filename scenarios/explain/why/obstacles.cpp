@@ -58,7 +58,7 @@ void Obstacles::add_messages(EventSpan span, const EventTest& is_wanted) {
         const auto is_same = [&hindrance](const Obstacle& obstacle) {
             return !obstacle.messages.empty() && obstacle.hindrance == *hindrance;
         };
-        const auto same = std::find_if(obstacles_.begin(), obstacles_.end(), is_same);
+        const auto same = std::ranges::find_if(obstacles_, is_same);
         // A loss without a fault, as by chance, is shown at the first message that it hit.
         const Seq shown_at = hindrance->fault == 0 ? seq : hindrance->fault;
         if (same != obstacles_.end())
@@ -94,7 +94,7 @@ void Obstacles::add_server(NodeId server, EventSpan span) {
 
 void Obstacles::add_machine(NodeId server, Seq event) {
     const auto is_same = [event](const Obstacle& obstacle) { return obstacle.event == event; };
-    const auto same = std::find_if(obstacles_.begin(), obstacles_.end(), is_same);
+    const auto same = std::ranges::find_if(obstacles_, is_same);
     if (same != obstacles_.end())
         same->machines.insert(server);
     else
@@ -120,7 +120,7 @@ std::vector<Reason> Obstacles::reasons() const {
         const auto is_alike = [&](const std::set<Seq>& group) {
             return !group.contains(fault) && faults_.are_alike(*group.begin(), fault);
         };
-        const auto group = std::find_if(alike_faults.begin(), alike_faults.end(), is_alike);
+        const auto group = std::ranges::find_if(alike_faults, is_alike);
         if (group != alike_faults.end()) {
             group->insert(fault);
             continue;

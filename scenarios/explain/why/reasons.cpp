@@ -131,8 +131,7 @@ class ReasonFinder {
         for (const Reason& fault : lines) steps_.erase(fault.event);
         while (lines.size() + steps_.size() > most_reasons) steps_.erase(steps_.begin());
         for (const auto& [seq, sentence] : steps_) lines.push_back({seq, sentence});
-        std::stable_sort(lines.begin(), lines.end(),
-                         [](const Reason& a, const Reason& b) { return a.event < b.event; });
+        std::ranges::stable_sort(lines, {}, &Reason::event);
         return {lines, omitted_faults};
     }
 

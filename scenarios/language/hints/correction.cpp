@@ -73,8 +73,7 @@ std::vector<std::string> awaits_for_race(const LineWords& phrase) {
     std::map<std::string, std::set<std::string, std::greater<>>> outcomes;  // "ok" before "failed"
     for (std::size_t i = 2; i + 1 < phrase.size(); ++i)
         if (phrase[i] == "->") outcomes[phrase[i - 1]].insert(phrase[i + 1]);
-    const std::string limit =
-        line_of({std::find(phrase.begin(), phrase.end(), "within"), phrase.end()});
+    const std::string limit = line_of({std::ranges::find(phrase, "within"), phrase.end()});
     std::vector<std::string> lines;
     for (const auto& [name, allowed] : outcomes) {
         if (allowed.size() < 2) return {};
@@ -205,10 +204,10 @@ namespace {
 const std::set<std::string_view>& all_keywords() {
     static const std::set<std::string_view> keywords = [] {
         std::set<std::string_view> words = {"->", "=", ">=", "!=", "times", "voter", "ideally"};
-        words.insert(reserved_words().begin(), reserved_words().end());
-        words.insert(step_words().begin(), step_words().end());
-        words.insert(setup_words().begin(), setup_words().end());
-        for (const std::string_view kind : words_for<MessageKind>()) words.insert(kind);
+        words.insert_range(reserved_words());
+        words.insert_range(step_words());
+        words.insert_range(setup_words());
+        words.insert_range(words_for<MessageKind>());
         for (const SettingRow& row : setting_rows())
             if (!row.part().empty()) words.insert(row.part());
         return words;
@@ -288,7 +287,7 @@ std::vector<std::string> near_spellings_of(const std::string& word, const Scope&
     if (word.size() < 3 || all_keywords().contains(word)) return {};
     const std::vector<std::string> names = scope.names_with(Meaning::unknown);
     std::vector<std::string_view> candidates(names.begin(), names.end());
-    candidates.insert(candidates.end(), all_keywords().begin(), all_keywords().end());
+    candidates.append_range(all_keywords());
     // People rarely mistype the first letter, and "unhold" is no typo of "hold".
     std::erase_if(candidates, [&](std::string_view known) { return known[0] != word[0]; });
     std::vector<std::string> spellings;

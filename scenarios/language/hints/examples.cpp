@@ -121,7 +121,7 @@ std::size_t likeness(std::string_view example, const LineWords& phrase) {
     std::size_t score = !phrase.empty() && words.front() == phrase.front() ? 1 : 0;
     for (const std::string& word : phrase)
         if (word.find_first_of("0123456789") == std::string::npos &&
-            std::find(words.begin(), words.end(), word) != words.end())
+            std::ranges::contains(words, word))
             ++score;
     return score;
 }
@@ -141,7 +141,7 @@ std::vector<std::string> examples_like(const LineWords& phrase) {
     std::size_t count = 0;
     for (const auto& [score, example] : ranking) {
         if (2 * score <= best_score || ++count > max_shown_examples) break;
-        for (const std::string& line : pieces_of(example, '\n')) lines.push_back(line);
+        lines.append_range(pieces_of(example, '\n'));
     }
     return lines;
 }

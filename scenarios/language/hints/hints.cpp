@@ -65,7 +65,7 @@ void drop_other_guess(std::string& message, const HintLines& correction) {
     const std::size_t guess_start = start + opening.size();
     const std::string guess = " " + message.substr(guess_start, end - guess_start) + " ";
     for (const std::string& line : correction)
-        if ((" " + line + " ").find(guess) != std::string::npos) return;
+        if ((" " + line + " ").contains(guess)) return;
     const std::size_t rest_start = end + closing.size();
     const bool has_rest = rest_start < message.size();
     message.replace(start, rest_start - start, has_rest ? ";" : "");
@@ -164,13 +164,13 @@ class HintWriter {
         if (in_place.size() != 1 || !has_same_words(lex_line(in_place[0], 1), written))
             add_hint_block(hints, "you probably meant:", in_place);
         add_hint_block(hints, "above the first step, write:", in_setup);
-        hints.insert(hints.end(), remarks.begin(), remarks.end());
+        hints.append_range(remarks);
         return hints;
     }
 
     static bool has_same_words(const LexedLine& left, const LexedLine& right) {
-        return std::equal(
-            left.tokens.begin(), left.tokens.end(), right.tokens.begin(), right.tokens.end(),
+        return std::ranges::equal(
+            left.tokens, right.tokens,
             [](const Token& one, const Token& other) { return one.text == other.text; });
     }
 
@@ -198,10 +198,10 @@ Result<Scenario> parse_with_hints(std::string_view text, const std::string& file
         // Only a mistake at a place in a line gets hints. emplace() keeps the first of each line.
         if (mistake.place.column > 0 && !mistake.source_line.empty())
             first_by_line.emplace(mistake.place.line, &mistake);
-    HintWriter writer(lines.value());
+    HintWriter writer(*lines);
     // The writer sees the correct lines, too, because they define names and open chaos blocks.
     int number = 0;
-    for (const std::string& line : lines.value()) {
+    for (const std::string& line : *lines) {
         if (const auto wrong = first_by_line.find(++number); wrong != first_by_line.end())
             wrong->second->hints = writer.correct(line, wrong->second->message);
         else
@@ -215,8 +215,8 @@ Result<Scenario> parse_with_hints(std::string_view text, const std::string& file
 namespace {
 
 std::vector<Step>::const_iterator step_on_line(const Scenario& scenario, int line) {
-    return std::find_if(scenario.steps.begin(), scenario.steps.end(),
-                        [line](const Step& step) { return step.at.line == line; });
+    return std::ranges::find_if(scenario.steps,
+                                [line](const Step& step) { return step.at.line == line; });
 }
 
 bool only_starts_something(const Step& step) {

@@ -31,7 +31,7 @@ bool fits_part(const IdiomPattern::Part& part, std::string_view word, const Scop
     const std::string_view lower_end = word.substr(0, word.find(".."));
     switch (part.placeholder) {
         case 0:  // no placeholder, but a list of words
-            return std::count(part.choices.begin(), part.choices.end(), folded(word)) > 0;
+            return std::ranges::contains(part.choices, folded(word));
         case '.':
             // These words are dropped, and dropping "not" would suggest the opposite of the line.
             return !is_negation(word);
@@ -72,7 +72,7 @@ class PhraseMatcher {
             return;
         }
         const IdiomPattern::Part& part = parts.front();
-        const bool repeats = std::string_view("ABXY.").find(part.placeholder) != std::string::npos;
+        const bool repeats = std::string_view("ABXY.").contains(part.placeholder);
         const std::size_t most = repeats ? words.size() : std::min<std::size_t>(words.size(), 1);
         // Let the part take one more word in each round. Earlier rounds have checked the other
         // words, and once a word doesn't fit, no longer match can.
@@ -101,7 +101,7 @@ class PhraseMatcher {
         for (const std::string& line : pieces_of(meant_, '\n')) {
             LineWords phrase;
             for (const std::string& word : pieces_of(line, ' '))
-                for (const std::string& filled : filled_word(word)) phrase.push_back(filled);
+                phrase.append_range(filled_word(word));
             lines.push_back(line.substr(0, line.find_first_not_of(' ')) + line_of(phrase));
         }
         return lines;
@@ -168,7 +168,7 @@ LineWords phrase_of(std::string_view line) {
         if (token.text.starts_with("//")) break;
         if (follows_group && token.text.find_first_of("([{") == 0) phrase.emplace_back("|");
         follows_group = token.text.find_first_of(")]}") != std::string::npos;
-        for (const std::string& word : without_punctuation(token.text)) phrase.push_back(word);
+        phrase.append_range(without_punctuation(token.text));
     }
     return phrase;
 }

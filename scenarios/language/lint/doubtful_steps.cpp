@@ -106,9 +106,8 @@ class Partitions {
     };
 
     static bool has_rest(const Selectors& selectors) {
-        return std::any_of(selectors.begin(), selectors.end(), [](const Selector* selector) {
-            return std::any_of(selector->items.begin(), selector->items.end(),
-                               [](const SelectorItem& item) { return item.pick == Pick::rest; });
+        return std::ranges::any_of(selectors, [](const Selector* selector) {
+            return std::ranges::contains(selector->items, Pick::rest, &SelectorItem::pick);
         });
     }
 
@@ -128,15 +127,14 @@ class Partitions {
     }
     void follow(const Isolate& isolate, const Selectors& selectors, const Step& step) {
         check_rest(selectors, step);
-        const bool is_about_clients =
-            std::any_of(isolate.who.items.begin(), isolate.who.items.end(),
-                        [](const auto& item) { return is_client(item.node); });
+        const bool is_about_clients = std::ranges::any_of(
+            isolate.who.items, [](const auto& item) { return is_client(item.node); });
         if (!isolate.from && !is_about_clients)
             isolated_ = InForce{step.at.line, names_in({&isolate.who})};
     }
     void follow(const Partition&, const Selectors& groups, const Step& step) {
         const bool is_alone =
-            isolated_ && std::any_of(groups.begin(), groups.end(), [this](auto* group) {
+            isolated_ && std::ranges::any_of(groups, [this](auto* group) {
                 return names_in({group}) == isolated_->named && !has_rest({group});
             });
         if (!is_alone) check_isolation(step);
@@ -213,8 +211,8 @@ std::vector<Diagnostic> warnings_about(const Scenario& scenario) {
     for (const auto part : {doubtful_words, doubtful_settings, doubtful_steps})
         if (part != doubtful_steps || !scenario.setup.is_lenient)
             for (Warning& warning : part(scenario)) found.push_back(std::move(warning));
-    std::stable_sort(found.begin(), found.end(),
-                     [](const Warning& a, const Warning& b) { return a.at.line < b.at.line; });
+    std::ranges::stable_sort(
+        found, [](const Warning& a, const Warning& b) { return a.at.line < b.at.line; });
     if (found.size() > most_warnings + 1) {
         found[most_warnings] = {{}, fmt::format("and {} more", found.size() - most_warnings)};
         found.resize(most_warnings + 1);

@@ -161,8 +161,7 @@ class Finder {
                const Spot& at) {
         if (operation.kind == OperationKind::call) return;
         const auto allows = [&outcomes](Outcome::Kind kind) {
-            return std::any_of(outcomes.begin(), outcomes.end(),
-                               [kind](const Outcome& outcome) { return outcome.kind == kind; });
+            return std::ranges::contains(outcomes, kind, &Outcome::kind);
         };
         for (const Outcome& outcome : outcomes)
             if (outcome.kind == Outcome::Kind::value)

@@ -7,7 +7,7 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr Range<std::uint32_t> some_nodes{1, max_nodes};
-constexpr Range<std::uint32_t> some_links{1, max_nodes* max_nodes};
+constexpr Range<std::uint32_t> some_links{1, max_nodes * max_nodes};
 
 // "1..2 nodes", or a selector.
 Victims parse_victims(Cursor& line, Words follow) {

@@ -54,7 +54,7 @@ Outcome parse_outcome(Cursor& line, std::optional<OperationKind> known) {
     if (!known) return {kind.value_or(Outcome::Kind::value), ""};
     if (token.kind == Token::Kind::word && kind) {
         const auto outcomes = outcomes_of(operation);
-        if (std::find(outcomes.begin(), outcomes.end(), token.text) == outcomes.end()) {
+        if (!std::ranges::contains(outcomes, token.text)) {
             fail_outcome(line, token, operation);
         }
         return {*kind, ""};
@@ -100,9 +100,8 @@ void parse_load_clients(Cursor& line, Load& load) {
             if (listed.contains(id)) line.fail(at, name_of(id) + " is listed twice");
             listed.insert(id);
         }
-        const auto place =
-            std::find_if(load.clients.begin(), load.clients.end(),
-                         [&range](const Range<NodeId>& other) { return range.max < other.min; });
+        const auto place = std::ranges::find_if(
+            load.clients, [&range](const Range<NodeId>& other) { return range.max < other.min; });
         load.clients.insert(place, range);
     } while (read_address(Cursor::ends_of(line.peek()).first.text).letter == 'c');
 }
@@ -117,9 +116,8 @@ void parse_mix(Cursor& line, Load& load) {
         if (share.kind == OperationKind::call)
             line.fail(token.at, "a load can't make up the commands of calls");
         share.share = line.ratio();
-        const bool repeated = std::any_of(load.mix.begin(), load.mix.end(), [&](const auto& other) {
-            return other.kind == share.kind;
-        });
+        const bool repeated = std::ranges::any_of(
+            load.mix, [&](const auto& other) { return other.kind == share.kind; });
         if (repeated) line.fail(token.at, fmt::format("'{}' is listed twice", token.text));
         sum.ppm += share.share.ppm;
         load.mix.push_back(share);

@@ -89,8 +89,7 @@ std::vector<std::string_view> words_at(std::size_t index, std::vector<Test> kind
     for (Test& kind : kinds)
         if (const Syntax syntax = syntax_of(kind); index < syntax.parts.size())
             for (const std::string_view word : first_words(syntax.parts[index]))
-                if (std::find(words.begin(), words.end(), word) == words.end())
-                    words.push_back(word);
+                if (!std::ranges::contains(words, word)) words.push_back(word);
     return words;
 }
 
@@ -150,7 +149,7 @@ class ConditionParser {
             const std::vector<std::string_view> words = words_at(i, kinds);
             const auto is_next = [&line](std::string_view word) { return line.is(word); };
             if (words.size() > 1 && !first_words(syntax.parts[i]).empty() &&
-                std::none_of(words.begin(), words.end(), is_next))
+                std::ranges::none_of(words, is_next))
                 line.fail_choice("a keyword", words);
             const std::vector<std::string_view> follow =
                 i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;

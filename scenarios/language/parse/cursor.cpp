@@ -25,7 +25,7 @@ std::string_view words_of(Meaning meaning) {
 }
 
 bool is_name(std::string_view word) {
-    return is_letter(word[0]) && std::all_of(word.begin(), word.end(), [](char c) {
+    return is_letter(word[0]) && std::ranges::all_of(word, [](char c) {
                return is_letter(c) || (c >= '0' && c <= '9') || c == '-';
            });
 }

@@ -214,11 +214,10 @@ MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
             if (words == words_so_far || !words.starts_with(words_so_far)) continue;
             const std::string_view rest = row->words.substr(words_so_far.size());
             const std::string_view next = rest.substr(0, rest.find(' '));
-            if (std::find(choices.begin(), choices.end(), next) == choices.end())
-                choices.push_back(next);
+            if (!std::ranges::contains(choices, next)) choices.push_back(next);
         }
         const auto is_next = [&line](std::string_view word) { return line.is(word); };
-        if (std::any_of(choices.begin(), choices.end(), is_next)) {
+        if (std::ranges::any_of(choices, is_next)) {
             words_so_far += line.take().text + " ";
             continue;
         }

@@ -94,9 +94,7 @@ class Parser {
 
     // Spares most lines a second pass of the lexer.
     static bool may_define_name(std::string_view text) {
-        for (const std::string_view word : {"let ", "let\t", "as ", "as\t"})
-            if (text.contains(word)) return true;
-        return false;
+        return has_any(text, {"let ", "let\t", "as ", "as\t"});
     }
 
     // Returns true if a line that starts with `token` can end in "as NAME".
@@ -338,8 +336,8 @@ class Parser {
 
     // Sorts the mistakes by line and limits their number.
     std::vector<Diagnostic> sorted_mistakes() {
-        std::stable_sort(mistakes_.begin(), mistakes_.end(),
-                         [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
+        std::ranges::stable_sort(
+            mistakes_, [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
         if (mistakes_.size() <= max_mistakes) return std::move(mistakes_);
         const std::size_t more = mistakes_.size() - max_mistakes;
         const bool is_cut_short = mistakes_.size() >= max_counted_mistakes;
@@ -394,7 +392,7 @@ Result<Scenario> parse(std::string_view text, std::string file_name,
                        const std::function<void(Setup&)>& change) {
     auto lines = split_lines(text, file_name);
     if (!lines) return lines.errors();
-    return Parser(std::move(file_name), std::move(lines.value()), change).parse();
+    return Parser(std::move(file_name), std::move(*lines), change).parse();
 }
 
 }  // namespace whitewater::scenarios

@@ -45,8 +45,7 @@ class SelectorParser {
   private:
     // Returns true if "terms" begins the "terms 1 1 4" of a condition, and is not a name.
     bool is_terms() const {
-        if (!line_.is("terms") || std::count(follow_.begin(), follow_.end(), "terms") == 0)
-            return false;
+        if (!line_.is("terms") || !std::ranges::contains(follow_, "terms")) return false;
         return line_.scope().find("terms") == nullptr ||
                (read_count(line_.peek(1).text).value && !line_.is("of", 2));
     }
@@ -220,9 +219,9 @@ class SelectorParser {
         }
         const std::vector<std::string> names = scope.node_names();
         std::vector<std::string_view> candidates(names.begin(), names.end());
-        for (const std::string_view word : words_for<Pick>()) candidates.push_back(word);
+        candidates.append_range(words_for<Pick>());
         candidates.emplace_back("except");
-        candidates.insert(candidates.end(), follow_.begin(), follow_.end());
+        candidates.append_range(follow_);
         const std::string guess = did_you_mean(token.text, candidates);
         line_.fail(token.at, fmt::format("no node called '{}' here{} known: {}", token.text,
                                          guess.empty() ? ";" : guess, scope.known_nodes()));

@@ -151,9 +151,8 @@ class SetupParser {
             line_.fail_here(fmt::format("'{}' needs a setting, as in '{}'", first_.text,
                                         joined(phrase_of(Setup(), {rows_.front().setting}))));
         while (!line_.at_end()) {
-            const auto row =
-                std::find_if(rows_.begin(), rows_.end(),
-                             [this](const auto& candidate) { return line_.is(candidate.part()); });
+            const auto row = std::ranges::find_if(
+                rows_, [this](const auto& candidate) { return line_.is(candidate.part()); });
             if (row == rows_.end()) return fail_part();
             read(row->setting, line_.take());
         }
@@ -179,7 +178,7 @@ class SetupParser {
         for (const SettingRow& row : rows_) {
             if (!row.part().empty()) known.push_back(row.part());
             if (std::holds_alternative<LatencyShape*>(row.field))
-                for (const std::string_view word : words_for<LatencyShape>()) known.push_back(word);
+                known.append_range(words_for<LatencyShape>());
         }
         line_.fail_choice(fmt::format("a {} setting", first_.text == "raft" ? "Raft" : first_.text),
                           known);
@@ -223,8 +222,7 @@ Range<Ratio> parse_drifts(Cursor& line) {
 bool is_setup_line(const Cursor& line) {
     const auto words = setup_words();
     const std::string_view first = line.peek().text;
-    if (std::find(words.begin(), words.end(), first) == words.end() || !line.is(first))
-        return false;
+    if (!std::ranges::contains(words, first) || !line.is(first)) return false;
     if (first == "network") return !line.is("partition", 1) && !line.is("split", 1);
     if (first != "disk" && first != "clock") return true;
     // A step can start with these two words, too. In "disk sector ...", `sector` may also be a name

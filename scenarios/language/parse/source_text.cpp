@@ -18,7 +18,7 @@ constexpr std::size_t max_lines = max_size;
 std::size_t size_of(std::string_view text) {
     constexpr std::string_view white_space = " \t\r\n";
     return static_cast<std::size_t>(
-        std::count_if(text.begin(), text.end(), [&](char c) { return !white_space.contains(c); }));
+        std::ranges::count_if(text, [&](char c) { return !white_space.contains(c); }));
 }
 
 std::size_t line_size(std::string_view text) {
@@ -57,7 +57,7 @@ Result<std::vector<std::string>> split_lines(std::string_view text, const std::s
     const Result<std::string_view> plain = plain_text_in(text, file);
     if (!plain) return plain.errors();
     if (const auto error = has_limits ? size_error(text, file) : std::nullopt) return *error;
-    text = plain.value();
+    text = *plain;
     if (trimmed(text).empty())
         return about(file, "this file is empty; a scenario needs at least one step");
     std::vector<std::string> lines;

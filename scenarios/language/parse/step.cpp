@@ -37,7 +37,7 @@ void parse_setting_of_server(Cursor& line, ServerSettings& settings) {
     std::vector<std::string_view> known;
     for (const SettingRow& row : setting_table::of_raft(settings.raft)) {
         const auto& allowed = settings_of_one_server;
-        if (std::find(allowed.begin(), allowed.end(), row.setting) == allowed.end()) continue;
+        if (!std::ranges::contains(allowed, row.setting)) continue;
         known.push_back(row.part());
         if (!line.is(row.part())) continue;
         if (!settings.written.insert(row.setting).second)
@@ -80,7 +80,7 @@ Administration parse_planned_restart(Cursor& line, std::string_view statement) {
 }
 
 bool is_one_of(std::string_view word, Words words) {
-    return std::find(words.begin(), words.end(), word) != words.end();
+    return std::ranges::contains(words, word);
 }
 
 Wait parse_wait(Cursor& line) {
@@ -217,8 +217,8 @@ bool names_operation(std::string_view word) {
 // Fails because no line starts with the next token.
 void fail_statement(Cursor& line) {
     std::vector<std::string_view> known;
-    for (const std::string_view word : setup_words()) known.push_back(word);
-    for (const std::string_view word : step_words()) known.push_back(word);
+    known.append_range(setup_words());
+    known.append_range(step_words());
     if (!line.is(quality_word)) known.emplace_back(quality_word);
     const Token& token = line.peek();
     std::string guess = did_you_mean(token.text, known);
@@ -234,8 +234,7 @@ bool statement_starts(const Cursor& line) {
     const Token& first = line.peek();
     const auto words = step_words();
     return first.kind == Token::Kind::word &&
-           (read_address(first.text).letter == 'c' ||
-            std::find(words.begin(), words.end(), first.text) != words.end());
+           (read_address(first.text).letter == 'c' || std::ranges::contains(words, first.text));
 }
 
 Action parse_action(Cursor& line) {
@@ -262,10 +261,9 @@ namespace {
 // begins the list of learners only if a node or a name follows it.
 void split_off_learners(Cursor& line, Administration& request) {
     std::vector<SelectorItem>& items = request.who.items;
-    const auto word =
-        std::adjacent_find(items.begin(), items.end(), [](const auto& keyword, const auto& next) {
-            return keyword.pick == Pick::learners && is_named(next);
-        });
+    const auto word = std::ranges::adjacent_find(items, [](const auto& keyword, const auto& next) {
+        return keyword.pick == Pick::learners && is_named(next);
+    });
     if (word == items.end()) return;
     if (word == items.begin() || !request.who.except.empty())
         return line.fail(word->at,

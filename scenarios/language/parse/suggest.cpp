@@ -58,8 +58,7 @@ std::string did_you_mean(std::string_view word, const std::vector<std::string_vi
     std::string small(word);
     for (char& c : small)
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    const bool is_known =
-        std::find(candidates.begin(), candidates.end(), small) != candidates.end();
+    const bool is_known = std::ranges::contains(candidates, small);
     std::string_view best = is_known ? std::string_view(small) : our_word_for(word, candidates);
     if (best.empty()) best = closest(word, candidates);
     return best.empty() ? "" : fmt::format("; did you mean '{}'?", best);
@@ -164,8 +163,7 @@ std::string_view our_word_for(std::string_view word,
     for (const Translation& translation : translations) {
         if (!lists(translation.others, word)) continue;
         const std::string_view first = translation.ours.substr(0, translation.ours.find(' '));
-        if (std::find(candidates.begin(), candidates.end(), first) != candidates.end())
-            return translation.ours;
+        if (std::ranges::contains(candidates, first)) return translation.ours;
     }
     return {};
 }

@@ -112,7 +112,7 @@ std::string string_literal(std::string_view text) {
 }
 
 std::string print_text(std::string_view text) {
-    const bool is_word = !text.empty() && std::all_of(text.begin(), text.end(), is_plain);
+    const bool is_word = !text.empty() && std::ranges::all_of(text, is_plain);
     return is_word ? std::string(text) : string_literal(text);
 }
 

@@ -19,7 +19,7 @@ std::vector<SetupLine> lines_for(const Setup& setup) {
         lines.back().settings.insert(setting);
     }
     for (const auto& log : setup.logs) {
-        const auto same = std::find_if(lines.begin(), lines.end(), [&](const SetupLine& line) {
+        const auto same = std::ranges::find_if(lines, [&](const SetupLine& line) {
             return !line.logs_of.is_empty() && setup.logs.at(line.logs_of.lowest()) == log.second;
         });
         SetupLine& line = same != lines.end() ? *same : lines.emplace_back();

@@ -73,7 +73,7 @@ class Printer {
             } else if (line.settings.contains(Setting::log)) {
                 logs_left = logs_left - logs(line.logs_of & logs_left, line.layout);
             } else {
-                written.insert(line.settings.begin(), line.settings.end());
+                written.insert_range(line.settings);
                 setup_line(line.settings, line.layout);
             }
         };
@@ -220,7 +220,7 @@ struct ValuePrinter {
 std::string_view statement_of(Setting setting) {
     for (const SettingRow& row : setting_rows())
         if (row.setting == setting) return row.statement();
-    check_failed(__FILE__, __LINE__, "this setting has no row");
+    check_failed("this setting has no row");
 }
 
 Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings) {

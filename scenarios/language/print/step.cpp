@@ -1,6 +1,8 @@
 // Prints steps, with their faults and the clauses of their chaos blocks.
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "scenarios/language/features.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
@@ -176,7 +178,7 @@ std::string print_request(Administration::Kind kind, const std::string& who,
                                      "remove {}",
                                      "members {}",
                                      "snapshot {}"};
-    return fmt::format(fmt::runtime(forms[static_cast<int>(kind)]), who) +
+    return fmt::format(fmt::runtime(forms[std::to_underlying(kind)]), who) +
            (lasting ? " for " + to_text(*lasting) : "");
 }
 

@@ -94,8 +94,8 @@ std::string stored_words(const ww_save& save) {
 // Lists the members, as in " n1 n2 n3 (learner)". In a joint configuration, it also marks those
 // that vote in only one half. `voter` has one bit for the old half, and one for the new.
 std::string member_words(std::span<const ww_member> members) {
-    const bool is_joint = std::any_of(members.begin(), members.end(),
-                                      [](const ww_member& member) { return member.voter > 1; });
+    const bool is_joint =
+        std::ranges::any_of(members, [](const ww_member& member) { return member.voter > 1; });
     constexpr std::array suffixes = {" (learner)", " (old)", " (new)", ""};
     std::string text;
     for (const ww_member& member : members)
@@ -348,8 +348,7 @@ std::string status_words(const ww_status& status, const std::vector<ww_member>& 
     const auto is_same = [](const ww_member& a, const ww_member& b) {
         return a.id == b.id && a.voter == b.voter;
     };
-    if (!std::equal(members.begin(), members.end(), first_members.begin(), first_members.end(),
-                    is_same))
+    if (!std::ranges::equal(members, first_members, is_same))
         text += ", members" + member_words(members);
     if (status.lease_end_us != 0) text += ", has a lease";
     return text;

@@ -61,8 +61,8 @@ const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call) {
 }
 
 bool calls_include_actions(const RecordedRun& run) {
-    return std::any_of(run.calls.begin(), run.calls.end(),
-                       [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
+    return std::ranges::any_of(
+        run.calls, [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
 }
 
 std::set<sim::Seq> faults_of_elect(const sim::Trace& trace) {

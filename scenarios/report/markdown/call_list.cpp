@@ -235,7 +235,7 @@ class CallList {
             if (items_[i].rank < CallItem::Rank::repeated)
                 order.emplace_back(items_[i].rank,
                                    i <= cause_ ? cause_ - i : factor_after_cause * (i - cause_), i);
-        std::sort(order.begin(), order.end());
+        std::ranges::sort(order);
         // The extra element lets the last item look at `listed[i + 1]`.
         std::vector<bool> listed(items_.size() + 1, false);
         std::size_t used = omission_line_bytes;

@@ -92,8 +92,7 @@ constexpr CommonName common_name_rows[] = {
 
 const CommonName* common_name_for(const std::string& word) {
     for (const CommonName& row : common_name_rows)
-        if (!word.empty() &&
-            (" " + std::string(row.findings) + " ").find(" " + word + " ") != std::string::npos)
+        if (!word.empty() && (" " + std::string(row.findings) + " ").contains(" " + word + " "))
             return &row;
     return nullptr;
 }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/run/faults/injector.hpp"
@@ -30,7 +31,7 @@ std::optional<LabPart> part_tested_by(std::string_view run) {
 std::string title_of_part(LabPart part) {
     constexpr const char* titles[] = {"A (elections)", "B (log)", "C (persistence)",
                                       "D (snapshots)"};
-    return titles[static_cast<std::size_t>(part)];
+    return titles[std::to_underlying(part)];
 }
 
 // Returns the first part that a solution must have finished to get through this step.

@@ -82,7 +82,7 @@ bool mentions(std::string text, const std::string& word) {
         c = std::isalnum(byte) != 0 || c == '.' || c == '-' ? static_cast<char>(std::tolower(byte))
                                                             : ' ';
     }
-    return (" " + text + " ").find(" " + word + " ") != std::string::npos;
+    return (" " + text + " ").contains(" " + word + " ");
 }
 
 // Returns the positions in the guest's state machine, such as revisions, that the explanation
@@ -119,8 +119,8 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
     };
     const auto choose_with = [&](int count, const std::vector<std::string>& words) {
         choose_last(count, [&](const CallPart& line) {
-            return std::any_of(words.begin(), words.end(),
-                               [&](const std::string& word) { return mentions(line.text, word); });
+            return std::ranges::any_of(
+                words, [&](const std::string& word) { return mentions(line.text, word); });
         });
     };
     sim::Seq last_crash = 0;

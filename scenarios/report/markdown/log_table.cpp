@@ -122,7 +122,7 @@ class LogTable {
         if (!unreported_.contains(raft::Evidence::roles) && !may_be_candidate)
             state = fmt::format("{}, {}", name_of(view.role), state);
         // This turns "pre_candidate" into "pre-candidate".
-        std::replace(state.begin(), state.end(), '_', '-');
+        std::ranges::replace(state, '_', '-');
         if (const auto snapshot = snapshots_.find(id); snapshot != snapshots_.end())
             state += fmt::format(", snapshot at {}", snapshot->second);
         return state;

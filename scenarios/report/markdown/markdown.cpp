@@ -24,8 +24,7 @@ std::string markdown_escaped(std::string_view text) {
         const char c = plain[i];
         // For the first character, `i - 1` wraps around, and is_letter() returns false.
         const bool is_in_word = c == '_' && is_letter(i - 1) && is_letter(i + 1);
-        if (!is_in_word && std::string_view("\\`*_[]<>#|&~$").find(c) != std::string_view::npos)
-            result += '\\';
+        if (!is_in_word && std::string_view("\\`*_[]<>#|&~$").contains(c)) result += '\\';
         result += c;
         if ((c == '@' || c == '#') && is_letter(i + 1)) result += "&#8203;";
     }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
@@ -37,7 +38,7 @@ std::string label_of(const std::string& words) {
 
 bool is_election(const sim::Record& event) {
     return has_kind(event, kv::TraceKind::role_changed) &&
-           event.label == static_cast<std::uint8_t>(raft::Role::leader);
+           event.label == std::to_underlying(raft::Role::leader);
 }
 
 class SmallDiagram {
@@ -230,8 +231,7 @@ std::string report_diagram(const RecordedRun& run) {
         // Only a sentence that reports a violation names a check. The distance 0 puts it first.
         order.emplace_back(sentence.check.empty() ? distance : 0, &sentence);
     }
-    std::stable_sort(order.begin(), order.end(),
-                     [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(order, [](const auto& a, const auto& b) { return a.first < b.first; });
     // Offer the main event of every sentence before the supporting events of any.
     for (const auto& [distance, sentence] : order) {
         diagram.add_if_message_or_fault(sentence->events.front());

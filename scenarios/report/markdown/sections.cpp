@@ -42,8 +42,7 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
 // finding comes first, and the events of clients and stalled threads come last.
 StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
     for (const kv::Sentence& sentence : run.explanation.sentences)
-        if (!sentence.check.empty() &&
-            std::count(sentence.events.begin(), sentence.events.end(), seq) > 0)
+        if (!sentence.check.empty() && std::ranges::contains(sentence.events, seq))
             return StoryRank::harm;
     const sim::Record& event = run.trace.records[seq - 1];
     return is_client(event.node) || has_kind(event, kv::TraceKind::stalled) ? StoryRank::other
@@ -75,8 +74,7 @@ const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
     const bool is_unexplained = has_stopped_itself(run) && run.explanation.gist.empty();
     if (is_unexplained || run.explanation.evidence.empty()) return best;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
-        const auto mention =
-            std::find(sentence.events.begin(), sentence.events.end(), run.explanation.cause);
+        const auto mention = std::ranges::find(sentence.events, run.explanation.cause);
         if (mention == sentence.events.end()) continue;
         // A sentence is about its first event.
         const bool is_about_cause = mention == sentence.events.begin();
@@ -114,7 +112,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         lines.push_back(
             fmt::format("- {}: {}\n", to_text(run.trace.records[event - 1].time), words));
     }
-    std::sort(order.begin(), order.end());
+    std::ranges::sort(order);
     std::size_t used = 0;
     std::size_t left_out = 0;
     for (const auto& [rank, distance, i] : order) {
@@ -216,7 +214,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
         const auto has_same_entry = [&](const MemberChange& earlier) {
             return earlier.appended->a == event.a && earlier.appended->term == event.term;
         };
-        const auto change = std::find_if(changes.begin(), changes.end(), has_same_entry);
+        const auto change = std::ranges::find_if(changes, has_same_entry);
         if (change == changes.end()) {
             if (has_kind(event, appended) &&
                 raft::EntryKind{event.label} == raft::EntryKind::configuration)

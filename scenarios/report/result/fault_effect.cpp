@@ -182,7 +182,7 @@ FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
     const sim::Record* retry = retry_of(trace.records[example->msg - 1], trace);
     if (retry != nullptr && retry->seq <= failure)
         effect.events.insert(effect.events.end(), {retry->msg, retry->seq});
-    std::sort(effect.events.begin(), effect.events.end());
+    std::ranges::sort(effect.events);
     return effect;
 }
 

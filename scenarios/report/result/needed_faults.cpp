@@ -21,7 +21,7 @@ namespace {
 constexpr std::size_t most_faults_named = 5;
 
 bool is_step_of_kind(const sim::Record& event, kv::StepKind kind) {
-    return has_kind(event, kv::TraceKind::step) && event.label == static_cast<std::uint8_t>(kind);
+    return has_kind(event, kv::TraceKind::step) && event.label == std::to_underlying(kind);
 }
 
 std::vector<TestedFault> faults_of_scenario(const sim::Trace& trace) {
@@ -46,8 +46,7 @@ std::vector<TestedFault> faults_of_scenario(const sim::Trace& trace) {
 }
 
 bool has_failure(const RunResult& result, const Finding& failure) {
-    return std::any_of(result.findings.begin(), result.findings.end(),
-                       [&failure](const Finding& finding) { return finding.id == failure.id; });
+    return std::ranges::contains(result.findings, failure.id, &Finding::id);
 }
 
 // Returns the line of the last step that began before the event.
@@ -106,9 +105,8 @@ std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanat
     std::vector<TestedFault*> order;
     order.reserve(faults.size());
     for (TestedFault& fault : faults) order.push_back(&fault);
-    const auto later = std::find_if(order.begin(), order.end(), [&](const TestedFault* fault) {
-        return fault->events.front() > failure.event;
-    });
+    const auto later = std::ranges::find_if(
+        order, [&](const TestedFault* fault) { return fault->events.front() > failure.event; });
     std::reverse(order.begin(), later);
     std::vector<sim::Seq> inert_faults{0};  // the control, with all faults
     for (const TestedFault* fault : order) inert_faults.push_back(fault->events.front());
@@ -145,7 +143,7 @@ std::string to_text(const std::vector<TestedFault>& faults, const sim::Trace& tr
                     std::size_t columns) {
     if (faults.empty()) return {};
     const auto is_needed = [](const TestedFault& fault) { return fault.need == Need::needed; };
-    const auto needed = std::count_if(faults.begin(), faults.end(), is_needed);
+    const auto needed = std::ranges::count_if(faults, is_needed);
     const bool names_needed = static_cast<std::size_t>(needed) <= most_faults_named;
     const EventFormatter formatter(trace, EventFormatter::Wording::sentences);
     std::string text;

@@ -130,7 +130,7 @@ bool is_told(const Finding& finding, const kv::Explanation& explanation) {
                (finding.verdict == Verdict::not_linearizable && step.check == finding.name &&
                 step.events.front() == finding.event);
     };
-    return std::any_of(explanation.sentences.begin(), explanation.sentences.end(), tells);
+    return std::ranges::any_of(explanation.sentences, tells);
 }
 
 std::vector<Finding> distinct_findings(std::vector<Finding> findings) {
@@ -164,7 +164,7 @@ std::string details(const RunResult& result, Wording wording) {
     const bool is_complete = wording == Wording::complete;
     const RunFigures& figures = result.figures;
     const bool is_linearizable =
-        std::none_of(result.excused.begin(), result.excused.end(), [](const ExcusedFinding& each) {
+        std::ranges::none_of(result.excused, [](const ExcusedFinding& each) {
             return each.finding.name == name_of(raft::Check::linearizability);
         });
     std::string text =

@@ -73,7 +73,7 @@ std::string unlinked_verdict(const std::vector<Finding>& findings, const kv::Exp
     const Finding& verdict = findings.front();
     const auto tells_it = [&](const kv::Sentence& told) { return told.check == verdict.name; };
     if (verdict.gravity != raft::Gravity::hazard || story.wrong_answer.empty() ||
-        std::any_of(story.sentences.begin(), story.sentences.end(), tells_it))
+        std::ranges::any_of(story.sentences, tells_it))
         return {};
     return "The verdict comes from a separate violation: " + summary_opening(verdict);
 }
@@ -94,9 +94,7 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
         const bool is_that_harm = finding.id == harm_id && finding.gravity == raft::Gravity::harm;
         if (is_that_harm && gravest->id != harm_id) gravest = &finding;
     }
-    const auto answer = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
-        return finding.verdict == Verdict::not_linearizable;
-    });
+    const auto answer = std::ranges::find(findings, Verdict::not_linearizable, &Finding::verdict);
     if (answer == findings.end() || &*answer == gravest) return {gravest};
     // A broken rule sets the verdict of a run with a stale read, but the read is the loss.
     if (gravest->gravity != raft::Gravity::harm) return {&*answer};

@@ -84,7 +84,7 @@ std::vector<Diagnostic> read_json(std::string_view text, Place place,
         return {};
     } catch (const Json::parse_error& error) {
         const std::string_view before = text.substr(0, error.byte - 1);
-        place.line += static_cast<int>(std::count(before.begin(), before.end(), '\n'));
+        place.line += static_cast<int>(std::ranges::count(before, '\n'));
         place.column = static_cast<int>(before.size() - before.rfind('\n'));
         return {{place, "the file is corrupt: this is not JSON", ""}};
     } catch (const std::exception& error) {

@@ -29,7 +29,7 @@ void FoundFiles::on_record(const sim::Record& record, std::string_view /*text*/)
     if (record.seq == 1) cluster_ = nullptr;  // the scenario is being run again
     if (record.kind != sim::Kind::boot || record.time > finding_.at || cluster_ == nullptr) return;
     const auto& blamed = finding_.servers;
-    if (!blamed.empty() && std::count(blamed.begin(), blamed.end(), record.node) == 0) return;
+    if (!blamed.empty() && !std::ranges::contains(blamed, record.node)) return;
     const std::filesystem::path server_folder = folder_ / name_of(record.node);
     const std::filesystem::path unfinished = server_folder.string() + ".new";
     std::error_code ignored_error;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <utility>
 
 #include "scenarios/report/saved/files.hpp"
 
@@ -34,11 +35,11 @@ constexpr auto owner_rows = [] {
 }  // namespace
 
 const char* name_of(UpgradeVerdict::Owner owner) {
-    return owner_rows[static_cast<std::size_t>(owner)].name;
+    return owner_rows[std::to_underlying(owner)].name;
 }
 
 std::string to_text(const UpgradeVerdict& verdict) {
-    const OwnerRow& row = owner_rows[static_cast<std::size_t>(verdict.owner)];
+    const OwnerRow& row = owner_rows[std::to_underlying(verdict.owner)];
     return fmt::format("{} {}", row.sentence, verdict.evidence);
 }
 

@@ -165,13 +165,13 @@ struct Evaluator {
         // Without a load, this condition is true, so `always` would pass without checking anything.
         if (evaluation.question == Question::missing_for_always && conditions.loads.empty())
             evaluation.answer = "no load had started";
-        const bool is_done = std::all_of(conditions.loads.begin(), conditions.loads.end(),
-                                         [](const auto& load) { return load->is_done(); });
+        const bool is_done =
+            std::ranges::all_of(conditions.loads, [](const auto& load) { return load->is_done(); });
         evaluation.saw([&]() -> std::string {
             // A load is over when it starts no more operations, and done when those have ended,
             // too.
-            const auto running = std::count_if(conditions.loads.begin(), conditions.loads.end(),
-                                               [](const auto& load) { return !load->is_over(); });
+            const auto running = std::ranges::count_if(
+                conditions.loads, [](const auto& load) { return !load->is_over(); });
             if (running > 0)
                 return fmt::format("{} of {} loads {} not ended yet", running,
                                    conditions.loads.size(), running == 1 ? "has" : "have");
@@ -373,8 +373,8 @@ bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationR
 
 bool matches(const std::vector<Outcome>& outcomes, OperationKind kind,
              const kv::OperationResult& result) {
-    return std::any_of(outcomes.begin(), outcomes.end(),
-                       [&](const Outcome& outcome) { return is_outcome(outcome, kind, result); });
+    return std::ranges::any_of(
+        outcomes, [&](const Outcome& outcome) { return is_outcome(outcome, kind, result); });
 }
 
 }  // namespace whitewater::scenarios

@@ -169,7 +169,7 @@ bool Administrator::advance(Job& job) {
     // out. While other changes are under way, one of those may have made it a learner.
     if (!has_begun && !cluster_.membership().is_changing())
         job.leaving = cluster_.configuration().voters() - job.who;
-    if (std::any_of(jobs_.begin(), jobs_.end(), [&](const Job& other) {
+    if (std::ranges::any_of(jobs_, [&](const Job& other) {
             return &other != &job && other.has_begun && other.kind != Kind::transfer;
         }))
         job.leaving = {};
@@ -203,7 +203,7 @@ int Administrator::elections_begun_by(const Job& job) const {
 }
 
 bool Administrator::has_outvoted_transfer() const {
-    return has_given_up_transfer_ || std::any_of(jobs_.begin(), jobs_.end(), [&](const Job& job) {
+    return has_given_up_transfer_ || std::ranges::any_of(jobs_, [&](const Job& job) {
                return !is_fulfilled(job) && elections_begun_by(job) > 0;
            });
 }
@@ -307,7 +307,7 @@ bool Administrator::end(const Job& job, std::string reason) {
 }
 
 bool Administrator::has_timed_requests() const {
-    return std::any_of(jobs_.begin(), jobs_.end(), [](const Job& job) { return job.lasting; });
+    return std::ranges::any_of(jobs_, [](const Job& job) { return job.lasting.has_value(); });
 }
 
 const Step* Administrator::unfinished() const {

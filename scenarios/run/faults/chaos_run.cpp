@@ -138,9 +138,8 @@ ChaosRun::ChaosRun(const Step& step, const Targets& on, std::uint64_t seed)
 }
 
 bool ChaosRun::has_no_turn() const {
-    return std::all_of(clauses_.begin(), clauses_.end(), [this](const ChaosClause& clause) {
-        return clause.every.min >= chaos_.lasting;
-    });
+    return std::ranges::all_of(
+        clauses_, [this](const ChaosClause& clause) { return clause.every.min >= chaos_.lasting; });
 }
 
 std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
@@ -166,7 +165,7 @@ std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
 }
 
 std::uint64_t ChaosRun::fired(FaultKind kind) const {
-    if (std::find(kinds_.begin(), kinds_.end(), kind) == kinds_.end()) return 0;
+    if (!std::ranges::contains(kinds_, kind)) return 0;
     const std::vector<sim::ChaosInjector::ClauseReport> reports = injector_->report();
     std::uint64_t total = 0;
     for (std::size_t i = 0; i < reports.size(); ++i)

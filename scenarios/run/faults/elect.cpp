@@ -177,7 +177,7 @@ void Campaign::begin() {
     for (const raft::MessageKind kind :
          {raft::MessageKind::request_vote, raft::MessageKind::pre_vote,
           raft::MessageKind::append_entries})
-        drop(NodeSet::of(candidate_), static_cast<std::uint8_t>(kind));
+        drop(NodeSet::of(candidate_), std::to_underlying(kind));
     next_try_ = world.now();
     if (!knows_leader(reachable())) return;
     // The leader's last messages are still on their way. Then voters may refuse their votes for a
@@ -193,7 +193,7 @@ void Campaign::drop_fetches() {
     sim::World& world = cluster_.world();
     const std::optional<NodeId> leader = cluster_.leader(others());
     if (drops_fetches_ || !leader || world.now() < began_ + setup_.raft.election.max * 2) return;
-    constexpr auto kind = static_cast<std::uint8_t>(raft::MessageKind::append_entries_reply);
+    constexpr auto kind = std::to_underlying(raft::MessageKind::append_entries_reply);
     const auto sent = [&](ReplyAnswer answer) {
         return world.messages_sent(kind, candidate_, *leader, answer);
     };

@@ -92,7 +92,7 @@ std::string FaultsInForce::clause() const {
     std::vector<std::string> faults;
     faults.reserve(listed.size() + drawn.size());
     for (const auto& [line, listed_fault] : listed) faults.push_back(listed_words(listed_fault));
-    faults.insert(faults.end(), drawn.begin(), drawn.end());
+    faults.append_range(drawn);
     if (faults.empty()) return {};
     if (faults.size() > max_listed) {
         // The count takes the last place in the list, so it also covers the fault that was there.

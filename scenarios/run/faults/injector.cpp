@@ -22,8 +22,7 @@ using Plan = std::variant<std::vector<sim::Fault>, Unmatched>;
 // Returns what is wrong if the fault makes no sense for this node now, or null.
 const char* objection(const FaultStep& step, const sim::World& world, NodeId id) {
     const auto& [who, fault] = std::get<OnMachines>(step.fault);
-    const bool is_deliberate =
-        !step.is_precaution && std::all_of(who.items.begin(), who.items.end(), is_named);
+    const bool is_deliberate = !step.is_precaution && std::ranges::all_of(who.items, is_named);
     if (std::holds_alternative<Restart>(fault) && world.is_retired(id))
         return "was lost in quorum-loss recovery";
     if (std::holds_alternative<DiskRestore>(fault) && !world.would_affect(id, fault))

@@ -97,8 +97,7 @@ bool RecoveryClients::relieve_cluster(Duration usual) {
     const auto holds_back = [](const Worker& worker) {
         return worker.restraint > 1 && !worker.is_done;
     };
-    const bool waits_for_client =
-        !is_overloaded() && std::any_of(workers_.begin(), workers_.end(), holds_back);
+    const bool waits_for_client = !is_overloaded() && std::ranges::any_of(workers_, holds_back);
     if (!has_read_first_ || !(still_commits || waits_for_client)) return false;
     // The one client adds entries while the backlog drains, but far fewer than that has.
     relief_ = {.usual = usual, .drained = {committed_.value + backlog() * 2}};
@@ -117,14 +116,12 @@ std::uint64_t RecoveryClients::progress() const {
 }
 
 bool RecoveryClients::are_done() const {
-    return std::all_of(workers_.begin(), workers_.end(),
-                       [](const Worker& worker) { return worker.is_done; });
+    return std::ranges::all_of(workers_, &Worker::is_done);
 }
 
 bool RecoveryClients::lack_only_reads() const {
-    return std::all_of(workers_.begin(), workers_.end(), [](const Worker& worker) {
-        return worker.has_written || worker.awaits_turn;
-    });
+    return std::ranges::all_of(
+        workers_, [](const Worker& worker) { return worker.has_written || worker.awaits_turn; });
 }
 
 void RecoveryClients::write(Worker& worker) {
@@ -170,8 +167,7 @@ void RecoveryClients::finish(Worker& worker) {
 }
 
 void RecoveryClients::start_next_turn() {
-    const auto next = std::find_if(workers_.begin(), workers_.end(),
-                                   [](const Worker& other) { return other.awaits_turn; });
+    const auto next = std::ranges::find_if(workers_, &Worker::awaits_turn);
     if (next != workers_.end()) write(*next);
 }
 

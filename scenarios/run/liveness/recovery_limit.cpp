@@ -38,7 +38,7 @@ Duration time_for_backlog(const Setup& setup, const kv::Cluster& cluster) {
                                   setup.raft.batch * setup.raft.inflight);
     std::vector<std::uint64_t> lengths;
     for (const NodeId id : cluster.servers()) lengths.push_back(cluster.view(id).last.value);
-    const auto [shortest, longest] = std::minmax_element(lengths.begin(), lengths.end());
+    const auto [shortest, longest] = std::ranges::minmax_element(lengths);
     return time_per_append(setup) * static_cast<std::int64_t>((*longest - *shortest) / window);
 }
 

@@ -87,8 +87,7 @@ std::optional<Finding> unobserved_violation(const kv::OperationTracker& operatio
                                             const std::vector<Finding>& others) {
     const std::string sentence = unobserved_violations(operations);
     const auto is_early = [](const Finding& other) { return raft::is_early_warning(other.name); };
-    if (sentence.empty() || !std::all_of(others.begin(), others.end(), is_early))
-        return std::nullopt;
+    if (sentence.empty() || !std::ranges::all_of(others, is_early)) return std::nullopt;
     Finding finding =
         make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
     finding.gravity = raft::Gravity::hazard;
@@ -174,7 +173,7 @@ bool has_undetectable_loss(const kv::Cluster& cluster) {
     const auto is_loss = [](const raft::Notice& notice) {
         return notice.kind == raft::Notice::Kind::undetectable_loss;
     };
-    return std::any_of(cluster.notices().begin(), cluster.notices().end(), is_loss);
+    return std::ranges::any_of(cluster.notices(), is_loss);
 }
 
 // Adds the latest damage before a failure to its sentence.
@@ -201,8 +200,7 @@ void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
     if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
     for (const auto& [server, from, until] : memory->overtakings) {
         if (finding.at < from || until < finding.at) continue;
-        const bool is_named =
-            std::count(finding.servers.begin(), finding.servers.end(), server) > 0;
+        const bool is_named = std::ranges::contains(finding.servers, server);
         if (until != Time::never() && !is_named) continue;
         finding.hint = fmt::format(
             "at {}, a save of {} overtook an earlier one that went to another file; "

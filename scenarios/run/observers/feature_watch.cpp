@@ -241,7 +241,7 @@ std::set<std::string> FeatureWatch::asked() const {
 
 std::set<std::string> FeatureWatch::worked() const {
     std::set<std::string> names = names_in(worked_);
-    names.insert(further_.begin(), further_.end());
+    names.insert_range(further_);
     return names;
 }
 

@@ -47,7 +47,7 @@ bool has_forgetful_start(const RunResult& result) {
     const auto is_forgetful = [](const Exemption& exemption) {
         return exemption.id == forgetful_id || exemption.id == "storage.undetectable_loss";
     };
-    return std::any_of(result.exemptions.begin(), result.exemptions.end(), is_forgetful);
+    return std::ranges::any_of(result.exemptions, is_forgetful);
 }
 
 }  // namespace whitewater::scenarios

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace whitewater::scenarios {
 
@@ -123,15 +124,14 @@ kv::OperationKind operation_kind(OperationKind kind) {
 
 // Both lists have the same order, but the trace's begins with `other`.
 kv::RequestKind request_kind(Administration::Kind kind) {
-    return static_cast<kv::RequestKind>(static_cast<int>(kind) + 1);
+    return static_cast<kv::RequestKind>(std::to_underlying(kind) + 1);
 }
 
 std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     using enum MessageKind;
-    if (kind == pre_vote) return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote)};
-    if (kind == pre_vote_reply)
-        return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote_reply)};
-    if (kind == other) return {static_cast<std::uint8_t>(raft::MessageKind::other)};
+    if (kind == pre_vote) return {std::to_underlying(raft::MessageKind::pre_vote)};
+    if (kind == pre_vote_reply) return {std::to_underlying(raft::MessageKind::pre_vote_reply)};
+    if (kind == other) return {std::to_underlying(raft::MessageKind::other)};
     // In the order of raft::MessageKind. The remaining words count pre-votes as votes, and only
     // `any` counts the other messages of a guest.
     constexpr std::array counted_as = {request_vote,

@@ -101,7 +101,7 @@ const char* CommonGround::common_words(const std::vector<std::string>& first,
                                        const std::vector<std::string>& second) {
     std::vector<std::string> words;
     for (const std::string& word : first)
-        if (std::count(second.begin(), second.end(), word) > 0) words.push_back(word);
+        if (std::ranges::contains(second, word)) words.push_back(word);
     return texts_.emplace_back(fmt::to_string(fmt::join(words, " "))).c_str();
 }
 

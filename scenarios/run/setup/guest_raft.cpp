@@ -50,8 +50,7 @@ bool fit_loads(Scenario& scenario, const GuestRaft& guest) {
         const auto is_lacking = [&](const Load::Share& part) {
             return !knows_request(guest, part.kind);
         };
-        if (load == nullptr || std::none_of(load->mix.begin(), load->mix.end(), is_lacking))
-            continue;
+        if (load == nullptr || std::ranges::none_of(load->mix, is_lacking)) continue;
         // Take `put` out, too, and insert it again with all that the remaining kinds leave of 100%.
         std::erase_if(load->mix, [&](const Load::Share& part) {
             return is_lacking(part) || part.kind == OperationKind::put;
@@ -68,7 +67,7 @@ bool fit_loads(Scenario& scenario, const GuestRaft& guest) {
 // A Raft has the feature if its adapter sets one of the flags `with`, and none of `without`.
 struct Declaration {
     Feature feature;
-    std::uint64_t ww_raft::*field;
+    std::uint64_t ww_raft::* field;
     std::uint64_t with;  // 0: it takes no flag
     std::uint64_t without = 0;
 };
@@ -110,8 +109,8 @@ constexpr Declaration declarations[] = {
 
 // A setting that a Raft may be able to switch, or have fixed to either value.
 struct SwitchRow {
-    bool RaftSettings::*in_scenario;
-    raft::Switch raft::Settings::*of_server;
+    bool RaftSettings::* in_scenario;
+    raft::Switch raft::Settings::* of_server;
     Feature on;
     Feature off;
 };

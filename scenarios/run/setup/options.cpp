@@ -33,7 +33,7 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
     // names an operation.
     const auto check = [&](const auto* request, const Spot& spot) {
         if (request == nullptr || request->operation.empty() ||
-            std::count(known.begin(), known.end(), request->operation) > 0)
+            std::ranges::contains(known, request->operation))
             return;
         const std::string mistake = fmt::format(
             "{} has no operation '{}'",
@@ -76,7 +76,7 @@ std::string option_mistake(const Adapter* adapter, const std::string& name,
     for (const Option& option : adapter->options()) {
         names.push_back(option.name);
         if (option.name != name) continue;
-        if (std::count(option.values.begin(), option.values.end(), value) > 0) return {};
+        if (std::ranges::contains(option.values, value)) return {};
         return with_choices(fmt::format("the option '{}' has no value '{}'", name, value),
                             option.values, remedy);
     }

@@ -43,17 +43,17 @@ std::vector<Diagnostic> override_setup(Scenario& scenario, const std::vector<std
         // A scenario needs a step, so the second line adds one. There must be no other.
         const Result<Scenario> parsed = parse(line + "\nwait 1ms\n", "--set");
         if (!parsed) return parsed.errors();
-        if (parsed.value().steps.size() != 1 || parsed.value().source.setup.empty() ||
-            !parsed.value().setup.logs.empty())
+        if (parsed->steps.size() != 1 || parsed->source.setup.empty() ||
+            !parsed->setup.logs.empty())
             return {mistake(fmt::format("'{}' is not a setting", setting))};
-        if (!parsed.value().source.setup.front().layout.beside.empty())
+        if (!parsed->source.setup.front().layout.beside.empty())
             return {
                 mistake(fmt::format("'#' would start a comment in '{}'; put the value in "
                                     "double quotes",
                                     setting))};
-        for (const SetupLine& written : parsed.value().source.setup)
+        for (const SetupLine& written : parsed->source.setup)
             for (const Setting one : written.settings) {
-                copy(one, parsed.value().setup, scenario.setup);
+                copy(one, parsed->setup, scenario.setup);
                 if (named != nullptr) named->insert(one);
             }
     }

@@ -97,7 +97,7 @@ namespace {
 bool names_only_running(const SelectorItem& item) {
     if (item.pick == Pick::some_of) {
         const std::vector<SelectorItem>& among = item.argument.front().items;
-        return std::all_of(among.begin(), among.end(), names_only_running);
+        return std::ranges::all_of(among, names_only_running);
     }
     return item.pick == Pick::leader || item.pick == Pick::leader_among ||
            item.pick == Pick::followers || item.pick == Pick::follower ||
@@ -109,7 +109,7 @@ bool names_only_running(const SelectorItem& item) {
 std::string hint_for(const FaultStep& fault) {
     const auto* on = std::get_if<OnMachines>(&fault.fault);
     if (on == nullptr || !std::holds_alternative<Restart>(on->fault)) return "";
-    const auto item = std::find_if(on->who.items.begin(), on->who.items.end(), names_only_running);
+    const auto item = std::ranges::find_if(on->who.items, names_only_running);
     if (item == on->who.items.end()) return "";
     const std::string words = print_selector({{*item}, {}, {}});
     const bool is_leader = item->pick == Pick::leader || item->pick == Pick::leader_among;

@@ -75,9 +75,8 @@ void FittedScenario::append(const Step& written) {
     alone.steps = {written};
     const FittedScenario fitted(alone, guest_);
     for (const Exemption& exemption : fitted.exemptions_)
-        if (std::count(exemptions_.begin(), exemptions_.end(), exemption) == 0)
-            exemptions_.push_back(exemption);
-    warnings_.insert(warnings_.end(), fitted.warnings_.begin(), fitted.warnings_.end());
+        if (!std::ranges::contains(exemptions_, exemption)) exemptions_.push_back(exemption);
+    warnings_.append_range(fitted.warnings_);
     fitted_->steps.reserve(max_live_steps);
     labeler_.label(fitted_->steps.emplace_back(fitted.scenario().steps.front()));
 }
@@ -160,7 +159,7 @@ void FittedScenario::note_settings() {
         const std::vector<GuestRaft>& versions = guest_->versions();
         const auto has_need = [&need](const GuestRaft& version) { return version.has(*need); };
         const bool is_switch = row.uses.guests.if_off.has_value();
-        if (is_switch && std::any_of(versions.begin(), versions.end(), has_need))
+        if (is_switch && std::ranges::any_of(versions, has_need))
             exemptions_.back().reason = "only one of the two versions can run with this value";
         else
             ignored_settings_.push_back(exemptions_.back().what);
@@ -201,7 +200,7 @@ void FittedScenario::name_ignored_settings(Finding& finding) const {
 
 void FittedScenario::exempt(const Administrator& administrator,
                             std::vector<Exemption>& list) const {
-    list.insert(list.end(), exemptions_.begin(), exemptions_.end());
+    list.append_range(exemptions_);
     for (const Feature feature : administrator.avoided())
         list.push_back(for_need(feature, "some membership changes"));
 }

@@ -311,8 +311,7 @@ bool StepRunner::is_over() const {
     if (open_operations_ > 0 || administrator_.has_timed_requests()) return false;
     for (std::size_t i = 0; i < loads_.size(); ++i)
         if (load_records_[i].ends_by_itself && !loads_[i]->is_done()) return false;
-    return std::all_of(chaos_runs_.begin(), chaos_runs_.end(),
-                       [](const auto& chaos) { return chaos->is_over(); });
+    return std::ranges::all_of(chaos_runs_, [](const auto& chaos) { return chaos->is_over(); });
 }
 
 bool StepRunner::has_failed_on_election() const {

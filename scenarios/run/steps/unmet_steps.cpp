@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/invariants/judge/table.hpp"
 #include "scenarios/language/applicability.hpp"
@@ -28,10 +29,9 @@ enum class StepDemand : std::uint8_t {
 };
 
 StepDemand demand_of(const std::vector<Outcome>& outcomes) {
-    const bool wants_no_answer =
-        std::all_of(outcomes.begin(), outcomes.end(), [](const Outcome& outcome) {
-            return outcome.kind == Outcome::Kind::refused || outcome.kind == Outcome::Kind::timeout;
-        });
+    const bool wants_no_answer = std::ranges::all_of(outcomes, [](const Outcome& outcome) {
+        return outcome.kind == Outcome::Kind::refused || outcome.kind == Outcome::Kind::timeout;
+    });
     return wants_no_answer ? StepDemand::absence : StepDemand::progress;
 }
 
@@ -107,10 +107,10 @@ bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds
 }
 
 bool selects_unnamed_kind(const Scenario& scenario, const kv::Cluster& cluster) {
-    if (!has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)})) return false;
+    if (!has_sent(cluster, {std::to_underlying(raft::MessageKind::other)})) return false;
     const std::set<MessageKind> kinds = selected_kinds(scenario);
-    return std::any_of(kinds.begin(), kinds.end(),
-                       [&](MessageKind kind) { return !has_sent(cluster, kinds_of(kind)); });
+    return std::ranges::any_of(
+        kinds, [&](MessageKind kind) { return !has_sent(cluster, kinds_of(kind)); });
 }
 
 // Returns true if the refusal of a request keeps the step from seeing progress. After a refused

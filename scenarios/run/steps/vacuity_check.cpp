@@ -102,7 +102,7 @@ bool looks_at_operations(const Step& step) {
     if (condition == nullptr) return false;
     Condition::Test test = condition->test;
     const std::vector<Syntax::Part> parts = syntax_of(test).parts;
-    return std::any_of(parts.begin(), parts.end(), [](const Syntax::Part& part) {
+    return std::ranges::any_of(parts, [](const Syntax::Part& part) {
         return std::holds_alternative<Syntax::StoreKey>(part) ||
                std::holds_alternative<Syntax::Value>(part) ||
                std::holds_alternative<Syntax::Terms*>(part) ||
@@ -146,10 +146,10 @@ std::string StepRunner::why_empty(std::size_t load) const {
 std::optional<EmptyStep> StepRunner::unanswered_operations() const {
     const auto is_answered = [](const auto& load) { return load->answered() > 0; };
     if (open_operations_ > 0 || answered_operations_ > 0 ||
-        std::any_of(loads_.begin(), loads_.end(), is_answered))
+        std::ranges::any_of(loads_, is_answered))
         return std::nullopt;
     const std::vector<Step>& steps = scenario_.steps;
-    if (std::any_of(steps.begin(), steps.end(), looks_at_operations)) return std::nullopt;
+    if (std::ranges::any_of(steps, looks_at_operations)) return std::nullopt;
     for (const Step& step : steps)
         if (std::holds_alternative<ClientOperation>(step.action))
             return EmptyStep{

@@ -21,8 +21,8 @@ constexpr Diagnosis reads_clock{
 std::string where_different(std::string_view text, std::string_view other) {
     constexpr std::size_t context = 20;
     constexpr std::size_t most_characters = 150;  // so that both fit into a summary
-    const auto same = static_cast<std::size_t>(
-        std::mismatch(text.begin(), text.end(), other.begin(), other.end()).first - text.begin());
+    const auto same =
+        static_cast<std::size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
     return scenarios::cut_to(
         same <= context ? in_quotes(text) : "..." + in_quotes(text.substr(same - context)),
         most_characters);

@@ -25,13 +25,13 @@ std::optional<Duration> Background::advance(Cluster& cluster) {
 
 void Background::add(CallPlan plan) {
     if (!commands_) commands_.emplace();
-    commands_->insert(plan.commands.begin(), plan.commands.end());
+    commands_->insert_range(plan.commands);
     call_plans_.push_back(std::move(plan));
 }
 
 bool Background::has_open_calls() const {
-    return std::any_of(last_calls_.begin(), last_calls_.end(),
-                       [](const auto& call) { return !call.second.is_done(); });
+    return std::ranges::any_of(last_calls_,
+                               [](const auto& call) { return !call.second.is_done(); });
 }
 
 Duration Background::advance(OutagePlan& plan, Cluster& cluster) {

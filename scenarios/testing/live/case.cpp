@@ -151,9 +151,9 @@ void Case::advance(const std::function<bool()>& goes_on) {
 std::vector<scenarios::Step> Case::checked_steps(const std::string& lines, Caller caller) {
     Result<std::vector<scenarios::Step>> steps = recording_.parse(lines);
     if (!steps) end_with(Objection::Kind::mistake, without_place(steps.errors().front()), caller);
-    if (steps.value().empty()) end_with(Objection::Kind::mistake, "this is no step", caller);
-    for (const scenarios::Step& step : steps.value()) check_step(step, caller);
-    return std::move(steps.value());
+    if (steps->empty()) end_with(Objection::Kind::mistake, "this is no step", caller);
+    for (const scenarios::Step& step : *steps) check_step(step, caller);
+    return std::move(*steps);
 }
 
 void Case::check_step(const scenarios::Step& step, Caller caller) {
@@ -332,7 +332,7 @@ Recording::Recording(const scenarios::Scenario& start, std::string& text)
     : scenario_(start),
       text_(text = print(start) + "\n"),
       added_size_(text.size()),
-      lines_(static_cast<int>(std::count(text.begin(), text.end(), '\n'))) {
+      lines_(static_cast<int>(std::ranges::count(text, '\n'))) {
     foresee("wait 0s");  // a scenario needs a step
 }
 
@@ -349,8 +349,8 @@ Result<std::vector<scenarios::Step>> Recording::parse(const std::string& lines) 
         const Result<scenarios::Scenario> hinted = scenarios::parse_with_hints(whole, "");
         return hinted ? parsed.errors() : hinted.errors();
     }
-    std::vector<scenarios::Step>& steps = parsed.value().steps;
-    const auto earlier = std::count(definitions_.begin(), definitions_.end(), '\n') + 1;
+    std::vector<scenarios::Step>& steps = parsed->steps;
+    const auto earlier = std::ranges::count(definitions_, '\n') + 1;
     steps.erase(steps.begin(), steps.begin() + earlier);
     return std::move(steps);
 }

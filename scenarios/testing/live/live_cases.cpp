@@ -59,7 +59,7 @@ class LiveCases final : public CaseSource {
         if (!start) return shared.about_test(Objection::Kind::mistake, to_text(start.errors()[0]));
         if (const std::string_view mistake = mistake_in(options_); !mistake.empty())
             return shared.about_test(Objection::Kind::mistake, std::string(mistake));
-        start_ = std::move(start.value());
+        start_ = std::move(*start);
         start_.source.file = shared.name;
         if (options_.state_machine)
             start_.setup.application =

@@ -49,8 +49,7 @@ std::vector<Node> ClusterView::nodes() const {
 
 std::optional<Node> ClusterView::leader(Caller caller) const {
     require_roles(*case_, caller);
-    const std::optional<NodeId> id = case_->cluster().leader(case_->cluster().servers());
-    return id ? std::optional(detail::node_of(*id)) : std::nullopt;
+    return case_->cluster().leader(case_->cluster().servers()).transform(detail::node_of);
 }
 
 Role ClusterView::role(Node node, Caller caller) const {

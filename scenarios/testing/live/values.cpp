@@ -3,6 +3,7 @@
 
 #include <array>
 #include <ostream>
+#include <utility>
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/testing/live/case.hpp"
@@ -49,7 +50,7 @@ bool Operation::completed_within(Duration limit) const {
 }
 
 std::string to_string(Node node) {
-    return fmt::format("n{}", static_cast<int>(node));
+    return fmt::format("n{}", std::to_underlying(node));
 }
 
 std::ostream& operator<<(std::ostream& out, Node node) {

@@ -18,7 +18,7 @@ std::string evidence_of_fix(Rate before, Rate now) {
 }
 
 bool has_id_like(const std::set<std::string>& patterns, const std::string& id) {
-    return std::any_of(patterns.begin(), patterns.end(), [&id](std::string_view pattern) {
+    return std::ranges::any_of(patterns, [&id](std::string_view pattern) {
         return pattern.ends_with('*') ? id.starts_with(pattern.substr(0, pattern.size() - 1))
                                       : id == pattern;
     });
@@ -47,7 +47,7 @@ Ingredients lacking(const FailurePattern& run, const FailureCause& cause) {
     Ingredients missing = cause.needs;
     std::erase_if(missing, [&](const std::string& need) {
         const Ingredients alternatives = alternatives_in(need);
-        return is_in_run(need) || std::any_of(alternatives.begin(), alternatives.end(), is_in_run);
+        return is_in_run(need) || std::ranges::any_of(alternatives, is_in_run);
     });
     return missing;
 }
@@ -61,8 +61,7 @@ bool has_cause(const FailurePattern& run, const FailureCause& cause) {
 bool may_come_later(const FailurePattern& failure, const FailureCause& cause) {
     const auto is_listed = [&cause](const std::string& id) { return lists_id(cause, id); };
     return has_id_like(cause.later, id_without_hash(failure.symptom)) &&
-           (!is_broken_rule(failure.symptom) ||
-            std::all_of(failure.later.begin(), failure.later.end(), is_listed));
+           (!is_broken_rule(failure.symptom) || std::ranges::all_of(failure.later, is_listed));
 }
 
 Ingredients needed_among(Ingredients shared, const std::optional<Ingredients>& shrunk) {

@@ -34,7 +34,7 @@ struct FailedRun {
 // Returns RunOptions or SavedOptions with these IDs as further known findings.
 template <class Options>
 Options with_known_ids(Options options, const std::set<std::string>& ids) {
-    options.known.insert(ids.begin(), ids.end());
+    options.known.insert_range(ids);
     return options;
 }
 

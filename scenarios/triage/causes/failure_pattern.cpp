@@ -31,9 +31,7 @@ const Finding& earliest_finding(const RunResult& result) {
         return std::tuple(finding.at, finding.name != "storage", !is_broken_rule(finding.id),
                           finding.event);
     };
-    const Finding* first =
-        &*std::min_element(result.findings.begin(), result.findings.end(),
-                           [&](const auto& a, const auto& b) { return order(a) < order(b); });
+    const Finding* first = &*std::ranges::min_element(result.findings, {}, order);
     for (const Finding& finding : result.findings)
         if (finding.at == first->at && is_broken_rule(finding.id) && is_broken_rule(first->id) &&
             can_lead_to(*check_with(finding.id), *check_with(first->id)))

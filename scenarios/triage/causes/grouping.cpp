@@ -38,8 +38,8 @@ std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
     const std::string& symptom = group.example->pattern.symptom;
     for (const std::string& name :
          separating_ingredients(group.shrunk.value_or(Ingredients()), symptom)) {
-        const std::ptrdiff_t count = std::count_if(
-            runs.begin(), runs.end(), [&](const auto* run) { return has_ingredient(run, name); });
+        const std::ptrdiff_t count =
+            std::ranges::count_if(runs, [&](const auto* run) { return has_ingredient(run, name); });
         if (count <= highest_count || !has_ingredient(group.example, name)) continue;
         commonest = name;
         highest_count = count;
@@ -73,9 +73,8 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
     const auto is_plain_breach = [&symptom](const Ingredients& ingredients) {
         return is_broken_rule(symptom) && separating_ingredients(ingredients, symptom).empty();
     };
-    bool has_one_cause = std::any_of(runs.begin(), runs.end(), [&](const FailedRun* run) {
-        return is_plain_breach(run->pattern.ingredients);
-    });
+    bool has_one_cause = std::ranges::any_of(
+        runs, [&](const FailedRun* run) { return is_plain_breach(run->pattern.ingredients); });
     std::vector<CauseGroup> groups;
     for (RunList rest = runs; !rest.empty();) {
         CauseGroup& group = groups.emplace_back();

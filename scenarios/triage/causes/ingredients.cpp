@@ -144,8 +144,8 @@ Ingredients without_kind(Ingredients ingredients, IngredientKind kind) {
 }
 
 std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
-    return std::count_if(ingredients.begin(), ingredients.end(),
-                         [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
+    return std::ranges::count_if(
+        ingredients, [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
 }
 
 std::string ingredient_words(std::string_view name) {

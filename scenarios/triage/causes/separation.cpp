@@ -12,8 +12,7 @@ namespace whitewater::scenarios {
 namespace {
 
 bool has_id(const RunResult& result, const std::string& id) {
-    return std::any_of(result.findings.begin(), result.findings.end(),
-                       [&id](const Finding& finding) { return finding.id == id; });
+    return std::ranges::contains(result.findings, id, &Finding::id);
 }
 
 // Returns true if repeating the run could reveal more. `rest` is its result with one more finding
@@ -35,7 +34,7 @@ std::uint64_t events_to_repeat(const RunResult& result, SeparationScope scope) {
         return check && finding.gravity == raft::Gravity::harm &&
                can_lead_to(*check, raft::Check::state_machine_safety);
     };
-    const bool has_diverged = std::any_of(result.findings.begin(), result.findings.end(), diverges);
+    const bool has_diverged = std::ranges::any_of(result.findings, diverges);
     return has_diverged ? 2 * result.figures.records + spare_events_if_diverged : UINT64_MAX;
 }
 
@@ -72,11 +71,10 @@ void add_consequences(const RunResult& result, std::vector<FailedRun>& failures)
 // with the failure, and `after` is the same run with that earliest finding ignored as known.
 const Finding& worst_of(const FailurePattern& pattern, const RunResult& before,
                         const RunResult& after) {
-    return *std::find_if(
-        before.findings.begin(), before.findings.end(), [&](const Finding& finding) {
-            return finding.id == pattern.symptom ||
-                   (pattern.later.contains(finding.id) && !has_id(after, finding.id));
-        });
+    return *std::ranges::find_if(before.findings, [&](const Finding& finding) {
+        return finding.id == pattern.symptom ||
+               (pattern.later.contains(finding.id) && !has_id(after, finding.id));
+    });
 }
 
 // Adds a failure for each finding of the original run that no failure covers yet. A finding can
@@ -111,8 +109,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
             return has_id(run.result, finding.id);
         };
         if (scope == SeparationScope::as_run &&
-            std::none_of(current.result.findings.begin(), current.result.findings.end(),
-                         is_in_original))
+            std::ranges::none_of(current.result.findings, is_in_original))
             break;
         const std::set<std::string> known_before = known;
         // A finding that remains although its ID is known would come back in every pass.

@@ -38,7 +38,7 @@ std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& exa
         const Result<FailureCause> cause =
             parse_cause(folder.text_of(cause_file), folder.file(cause_file));
         if (!cause) return cause.errors();
-        example.found_cause = without_circumstances(cause.value());
+        example.found_cause = without_circumstances(*cause);
         // A folder without a symptom may be from a version that had fewer IDs for stalls.
         if (example.symptom.empty()) add_variants_of_stalls(*example.found_cause);
         example.cause = example.found_cause;
@@ -46,10 +46,9 @@ std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& exa
     if (!folder.has(known_bug_file)) return {};
     const std::string file = folder.file(known_bug_file);
     const Result<std::string> text = read_small_file(file);
-    Result<KnownBug> bug =
-        text ? parse_known_bug(text.value(), file, BugText::own_file) : text.errors();
+    Result<KnownBug> bug = text ? parse_known_bug(*text, file, BugText::own_file) : text.errors();
     if (!bug) return bug.errors();
-    FailureCause& described = bug.value().cause;
+    FailureCause& described = bug->cause;
     if (!example.symptom.empty() && !has_id_like(described.symptoms, example.symptom))
         return {{{file},
                  fmt::format("'IDs:' lacks {}, with which this folder's run begins to fail",
@@ -57,7 +56,7 @@ std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& exa
                  ""}};
     if (described.rate.total == 0 && example.cause) described.rate = example.cause->rate;
     example.cause = described;
-    example.written_needs = bug.value().written_needs;
+    example.written_needs = bug->written_needs;
     return {};
 }
 
@@ -89,10 +88,10 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
         if (folder != kept.folder && !FailureFolder(folder).has(failure_files::verdict)) continue;
         Result<KeptExample> example = read_example(folder);
         if (!example) return example.errors();
-        for (Scenario& form : example.value().forms)
+        for (Scenario& form : example->forms)
             for (const auto& [name, value] : project.options) form.setup.options[name] = value.text;
-        if (kept.entry) example.value().patience = seed_factor_for_known(project);
-        kept.examples.push_back(std::move(example.value()));
+        if (kept.entry) example->patience = seed_factor_for_known(project);
+        kept.examples.push_back(std::move(*example));
     }
     return {};
 }
@@ -135,11 +134,11 @@ Result<KeptExample> read_example(const std::string& folder) {
         Result<Scenario> form = parse(files.text_of(name), files.file(name));
         if (!form) return form.errors();
         // A retry wants the run's own findings, and not whether a `must` was met.
-        form.value().setup.must.reset();
+        form->setup.must.reset();
         // A fault that this Raft can't meet may then do nothing, instead of preventing the run.
-        form.value().source.is_of_failure = true;
-        form.value().source.has_storm_limit = example.has_storm_limit;
-        example.forms.push_back(std::move(form.value()));
+        form->source.is_of_failure = true;
+        form->source.has_storm_limit = example.has_storm_limit;
+        example.forms.push_back(std::move(*form));
     }
     // A search with two versions may find a bug that needs only one. Its shrunk run has lost the
     // upgrades, and suffices, so tests needn't build the old version.
@@ -170,7 +169,7 @@ Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
                                          (guess.empty() ? "; 'whitewater keep' makes it" : guess));
         }
         // Compare the folders themselves, because an entry may spell the path in another way.
-        auto kept = std::find_if(failures.begin(), failures.end(), [&](const KeptFailure& failure) {
+        auto kept = std::ranges::find_if(failures, [&](const KeptFailure& failure) {
             return fs::equivalent(failure.folder, folder, ignored_error);
         });
         if (kept == failures.end()) kept = failures.insert(kept, KeptFailure{folder});

@@ -29,7 +29,7 @@ struct KeptExample : SavedVerdict {
     // a RunOptions or a SavedOptions.
     template <class Options>
     void add_options_to(Options& today) const {
-        today.known.insert(options.known.begin(), options.known.end());
+        today.known.insert_range(options.known);
         today.strict |= options.strict;
         if (options.fail_on) today.fail_on = options.fail_on;
     }

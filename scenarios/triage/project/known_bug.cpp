@@ -75,7 +75,7 @@ class BugParser {
             if (is_comment && !line.starts_with('#')) return;
             if (is_comment) line.remove_prefix(line.starts_with("# ") ? 2 : 1);
             const std::string name = with_single_spaces(line.substr(0, line.find(':')));
-            const bool is_field = std::count(field_names.begin(), field_names.end(), name) > 0;
+            const bool is_field = std::ranges::contains(field_names, name);
             may_be_prose |= is_comment && name.empty();
             if (is_field && line.contains(':')) {
                 const auto [field, is_first] = fields_.try_emplace(name, here);
@@ -114,7 +114,7 @@ class BugParser {
             const std::string need = with_single_spaces(part);
             for (const std::string& name : alternatives_in(need)) {
                 const bool has_prefix = kind_of_ingredient(name) != IngredientKind::circumstance;
-                if (has_prefix || std::count(names.begin(), names.end(), name) > 0) continue;
+                if (has_prefix || std::ranges::contains(names, name)) continue;
                 const std::string guess = did_you_mean(name, names);
                 refuse(field,
                        fmt::format("a bug can't need '{}'{}", name,
@@ -152,7 +152,7 @@ class BugParser {
 
 Result<KnownBug> parse_known_bug(std::string_view text, const std::string& file, BugText form) {
     const Result<std::string_view> plain = plain_text_in(text, file);
-    return plain ? BugParser(file, form).parse(plain.value()) : plain.errors();
+    return plain ? BugParser(file, form).parse(*plain) : plain.errors();
 }
 
 std::string known_bug_text(const FailureCause& cause) {

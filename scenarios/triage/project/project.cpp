@@ -55,7 +55,7 @@ Result<std::string> read_small_file(const std::string& file) {
 
 Result<Project> read_project(const std::string& file) {
     const Result<std::string> text = read_small_file(file);
-    return text ? parse_project(text.value(), file) : text.errors();
+    return text ? parse_project(*text, file) : text.errors();
 }
 
 }  // namespace whitewater::scenarios

@@ -31,15 +31,13 @@ const Keys known_keys = {"failure", "id", "reason", "link"};
 // A limit that prevents a stack overflow, because toml++ recurses for each dot in a key.
 constexpr std::ptrdiff_t most_dots_per_line = 200;
 
-bool is_among(std::string_view key, const Keys& keys) {
-    return std::count(keys.begin(), keys.end(), key) > 0;
-}
-
 // Returns what to do about a key that isn't one of `keys`.
 std::string hint_for(std::string_view key, const Keys& keys) {
-    if (is_among(key, top_keys)) return "; move it above the first line with [brackets]";
-    if (is_among(key, profile_keys)) return "; move it below a line such as [profile.default]";
-    if (is_among(key, known_keys)) return "; move it below a line [[known]]";
+    if (std::ranges::contains(top_keys, key))
+        return "; move it above the first line with [brackets]";
+    if (std::ranges::contains(profile_keys, key))
+        return "; move it below a line such as [profile.default]";
+    if (std::ranges::contains(known_keys, key)) return "; move it below a line [[known]]";
     const std::string guess = did_you_mean(key, keys);
     return guess.empty() ? fmt::format("; the keys are {}", fmt::join(keys, ", ")) : guess;
 }
@@ -56,7 +54,7 @@ class ProjectParser {
         // Check this before parsing, because toml++ recurses for each dot, and could overflow the
         // stack.
         for (toml::source_index i = 0; i < lines_.size(); ++i)
-            if (std::count(lines_[i].begin(), lines_[i].end(), '.') > most_dots_per_line)
+            if (std::ranges::count(lines_[i], '.') > most_dots_per_line)
                 return value_at({{i + 1, 1}, {}, {}})
                     .mistake("this line has over 200 dots; split it");
         try {
@@ -65,8 +63,8 @@ class ProjectParser {
             refuse_syntax(error);
         }
         if (errors_.empty()) return project_;
-        std::stable_sort(errors_.begin(), errors_.end(),
-                         [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
+        std::ranges::stable_sort(
+            errors_, [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
         return errors_;
     }
 
@@ -99,7 +97,7 @@ class ProjectParser {
 
     void check_keys(const toml::table& table, const Keys& keys) {
         for (const auto& [key, node] : table)
-            if (!is_among(key, keys))
+            if (!std::ranges::contains(keys, key))
                 refuse(value_at(key.source()),
                        fmt::format("there is no key '{}' here{}", key.str(), hint_for(key, keys)));
     }
@@ -232,7 +230,7 @@ class ProjectParser {
 
 Result<Project> parse_project(std::string_view text, const std::string& file) {
     const Result<std::string_view> plain = plain_text_in(text, file);
-    return plain ? ProjectParser(plain.value(), file).parse() : plain.errors();
+    return plain ? ProjectParser(*plain, file).parse() : plain.errors();
 }
 
 }  // namespace whitewater::scenarios

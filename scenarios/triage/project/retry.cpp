@@ -75,9 +75,8 @@ class Retrier {
             outcome_.has_passed = true;
         if (!is_cut_short(result) && (ids.empty() || breaks_only_rules(result)))
             outcome_.is_conclusive = true;
-        const bool may_be_kept_failure =
-            std::any_of(result.findings.begin(), result.findings.end(),
-                        [this](const auto& finding) { return resembles(finding); });
+        const bool may_be_kept_failure = std::ranges::any_of(
+            result.findings, [this](const auto& finding) { return resembles(finding); });
         const bool has_new_ids = !ids.empty() && failed_id_sets_.insert(ids).second;
         if (!may_be_kept_failure && !has_new_ids) return;
 
@@ -122,8 +121,7 @@ class Retrier {
             if (!example_.symptom.empty()) return finding.id == example_.symptom;
             return resembles(finding) || (!example_.cause && is_kept_failure(failure.finding));
         };
-        if (std::none_of(result.findings.begin(), result.findings.end(), is_expected_symptom))
-            return;
+        if (std::ranges::none_of(result.findings, is_expected_symptom)) return;
         // Without a saved cause, the first failure with the right symptom defines the cause.
         FailureCause cause = outcome_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
         cause.symptoms.insert(pattern.symptom);
@@ -133,9 +131,9 @@ class Retrier {
     }
 
     bool excuses_kept_failure(const RunResult& result) const {
-        return std::any_of(
-            result.excused.begin(), result.excused.end(),
-            [this](const auto& excused) { return is_kept_failure(excused.finding); });
+        return std::ranges::any_of(result.excused, [this](const auto& excused) {
+            return is_kept_failure(excused.finding);
+        });
     }
 
     // Returns true if another known finding has ended the run.
@@ -145,8 +143,8 @@ class Retrier {
 
     // A broken rule doesn't end a run.
     static bool breaks_only_rules(const RunResult& result) {
-        return std::all_of(result.findings.begin(), result.findings.end(),
-                           [](const Finding& finding) { return is_broken_rule(finding.id); });
+        return std::ranges::all_of(
+            result.findings, [](const Finding& finding) { return is_broken_rule(finding.id); });
     }
 
     const KeptExample& example_;

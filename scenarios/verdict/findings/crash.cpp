@@ -119,9 +119,8 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
         message = lines[1];
     CrashReport crash{fmt::format("panic: {}", message)};
     // A quoted message may span several lines, and the file follows its closing quote.
-    const auto end_of_quote = std::find_if(lines.begin(), lines.end(), [](std::string_view line) {
-        return line.contains("', ") && line.contains(".rs:");
-    });
+    const auto end_of_quote = std::ranges::find_if(
+        lines, [](std::string_view line) { return line.contains("', ") && line.contains(".rs:"); });
     if (!is_quoted)
         crash = crash_in_file(crash.reason, rest);
     else if (end_of_quote != lines.end())
@@ -266,7 +265,7 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     // An exception that escaped from Java's main() is the crash, whatever shutdown hooks print
     // after it.
     if (text.contains("Exception in thread \"main\"")) return crash;
-    return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
+    return std::ranges::all_of(rest, may_follow_crash) ? crash : std::nullopt;
 }
 
 std::string_view last_own_line_in(std::string_view text) {
@@ -343,7 +342,7 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
         "exit", "crash", "assertion", "hang", "failure", "exception", "adapter"};
     // Quote the last lines only if the program ended the run. Other findings may lie long before
     // them.
-    const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
+    const bool has_ended = std::ranges::contains(endings, finding.name);
     const std::optional<CrashReport> crash =
         has_ended ? crash_at_end_of(standard_error) : std::nullopt;
     const std::size_t tail_length =

@@ -26,7 +26,7 @@ bool is_in_word(char c) {
 }
 
 bool is_one_of(std::string_view words, const std::string& word) {
-    return words.find(" " + word + " ") != std::string_view::npos;
+    return words.contains(" " + word + " ");
 }
 
 // Returns the length of the data that the text starts with, or 0: a value in braces, or in quotes
@@ -35,7 +35,7 @@ std::size_t leading_data_length(std::string_view text) {
     if (text[0] == '"' || text[0] == '\'') {
         std::size_t end = 1;
         while (end < text.size() && text[end] != text[0]) end += text[end] == '\\' ? 2U : 1U;
-        return text.substr(0, end).find('\\') == std::string_view::npos ? 0 : end + 1;
+        return !text.substr(0, end).contains('\\') ? 0 : end + 1;
     }
     std::size_t depth = 0;
     for (std::size_t i = 0; text[0] == '{' && i < text.size(); ++i) {
@@ -75,8 +75,7 @@ bool is_number(const std::string& word) {
     const bool is_hexadecimal =
         word.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
     return is_digit(word[0]) ||
-           (is_hexadecimal &&
-            (word.size() >= 8 || std::any_of(word.begin(), word.end(), is_digit)));
+           (is_hexadecimal && (word.size() >= 8 || std::ranges::any_of(word, is_digit)));
 }
 
 // Returns the words of a reason that are the same for every seed: no numbers, units, or dates.
@@ -103,7 +102,7 @@ std::vector<std::string> stable_words(std::string_view reason) {
 std::string joined_words(const std::vector<std::string>& words, std::size_t longest) {
     std::string text;
     for (const std::string& word : words) {
-        if (!std::all_of(word.begin(), word.end(), is_ascii)) continue;
+        if (!std::ranges::all_of(word, is_ascii)) continue;
         if (!text.empty() && text.size() + word.size() >= longest) break;
         text += (text.empty() ? "" : "_") + word.substr(0, longest);
     }
@@ -135,8 +134,7 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
     // The function's class, `owner`, is added only where the reason is too generic.
     std::string name =
         is_generic && !place.owner.empty() ? place.owner + " " + place.name : place.name;
-    std::replace_if(
-        name.begin(), name.end(), [](char c) { return !is_in_word(c); }, ' ');
+    std::ranges::replace_if(name, [](char c) { return !is_in_word(c); }, ' ');
     if (!name.empty())
         variant += (variant.empty() ? "in_" : "_in_") + joined_words(words_of(name), longest_place);
     if (!is_whole || !place.code.empty())
@@ -187,7 +185,7 @@ bool is_helper(std::string_view frame) {
 }
 
 CrashPlace first_own_function(const std::vector<std::string>& frames) {
-    const auto own = std::find_if_not(frames.begin(), frames.end(), is_helper);
+    const auto own = std::ranges::find_if_not(frames, is_helper);
     if (own == frames.end()) return {};
     const std::string name = bare_name(*own);
     std::vector<std::string> outer = words_of(own->substr(0, own->rfind(name)));
@@ -225,7 +223,7 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     if (is_generic_in_cpp(crash.reason))  // --known also takes its ID without the class
         old_ids.push_back(crash_id(finding, crash.reason, {crash.place.name, crash.place.code}));
     finding.id = crash_id(finding, crash.reason, crash.place);
-    old_ids.erase(std::unique(old_ids.begin(), old_ids.end()), old_ids.end());
+    old_ids.erase(std::ranges::unique(old_ids).begin(), old_ids.end());
     std::erase(old_ids, finding.id);
     finding.old_id = fmt::format("{}", fmt::join(old_ids, " "));
 }

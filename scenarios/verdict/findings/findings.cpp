@@ -21,7 +21,7 @@ namespace {
 
 template <class Item>
 void add_once(std::vector<Item>& items, Item item) {
-    if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
+    if (!std::ranges::contains(items, item)) items.push_back(item);
 }
 
 // Gives the finding an ID from the crash's reason and place. `failure.relation` holds the guest's
@@ -93,8 +93,7 @@ std::string id_for(std::string_view stem, std::string_view code) {
 // invalid argument, is an error of usage, and no safety violation.
 Finding finding_of(const raft::ConsensusFailure& failure) {
     std::string id = failure.name;
-    std::replace_if(
-        id.begin(), id.end(), [](char c) { return c == ' ' || c == ':' || c == '.'; }, '_');
+    std::ranges::replace_if(id, [](char c) { return c == ' ' || c == ':' || c == '.'; }, '_');
     if (!failure.variant.empty())
         id += "." + failure.variant;
     else

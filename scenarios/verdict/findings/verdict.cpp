@@ -65,7 +65,7 @@ void WorstFinding::note(Verdict verdict) {
 }
 
 void rank(std::vector<Finding>& findings) {
-    std::stable_sort(findings.begin(), findings.end(), outranks);
+    std::ranges::stable_sort(findings, outranks);
 }
 
 }  // namespace whitewater::scenarios

@@ -79,7 +79,7 @@ struct Finding {
     std::vector<std::string> stack{};
 
     bool was_called(const std::string& word) const {
-        return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;
+        return !word.empty() && (" " + old_id + " ").contains(" " + word + " ");
     }
     // Returns true if a file of this or an earlier release may have stored the finding as `word`.
     bool is_stored_as(const std::string& word) const {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 namespace whitewater::sim {
 
@@ -139,14 +140,14 @@ Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
 std::set<Seq> FileSystemRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
     std::set<Seq> left;
     RelatedNames saved;
-    for (auto pending = journal_.rbegin(); pending != journal_.rend(); ++pending) {
-        if (pending->event > forced || !pending->change.is_of_name()) continue;
-        if (!pending->is_in(synced) && !saved.includes(*pending))
-            left.insert(left.begin(), pending->event);
-        else if (pending->depends_on_earlier_names)
+    for (const Pending& pending : std::views::reverse(journal_)) {
+        if (pending.event > forced || !pending.change.is_of_name()) continue;
+        if (!pending.is_in(synced) && !saved.includes(pending))
+            left.insert(left.begin(), pending.event);
+        else if (pending.depends_on_earlier_names)
             break;
         else
-            saved.add(*pending);
+            saved.add(pending);
     }
     return left;
 }

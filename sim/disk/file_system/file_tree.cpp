@@ -36,8 +36,7 @@ std::vector<FileTree::PathEntry> FileTree::list() const {
     for (std::size_t i = 0; i < entries.size(); ++i)
         for (const auto& [name, number] : files_.at(entries[i].number).names)
             entries.push_back({number, entries[i].path + "/" + name});
-    std::sort(entries.begin(), entries.end(),
-              [](const PathEntry& a, const PathEntry& b) { return a.path < b.path; });
+    std::ranges::sort(entries, {}, &PathEntry::path);
     return entries;
 }
 

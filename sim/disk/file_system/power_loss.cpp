@@ -215,12 +215,10 @@ std::vector<FileSystemRecord::Loss> FileSystemRecord::lose_power(const CrashDraw
           "a block must consist of whole sectors");
     std::vector<Pending> pending_changes = std::exchange(journal_, {});
     for (const auto& [number, inode] : inodes_)
-        for (const auto& [position, page] : inode.pages)
-            pending_changes.insert(pending_changes.end(), page.writes.begin(), page.writes.end());
-    std::sort(pending_changes.begin(), pending_changes.end(),
-              [](const Pending& a, const Pending& b) {
-                  return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
-              });
+        for (const auto& [position, page] : inode.pages) pending_changes.append_range(page.writes);
+    std::ranges::sort(pending_changes, [](const Pending& a, const Pending& b) {
+        return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
+    });
     PowerLoss power_loss(*this, draw, pending_changes.size());
     std::vector<Loss> losses;
     for (const Pending& pending : pending_changes) {

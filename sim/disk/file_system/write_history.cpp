@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 namespace whitewater::sim {
 
@@ -20,8 +21,8 @@ std::uint64_t size_without_padding(const Bytes& data) {
 }  // namespace
 
 std::optional<Seq> WriteHistory::WrittenFile::synced_at(Seq event) const {
-    const auto covering = std::partition_point(
-        syncs.begin(), syncs.end(), [event](const SyncEvents& sync) { return sync.begun < event; });
+    const auto covering = std::ranges::partition_point(
+        syncs, [event](const SyncEvents& sync) { return sync.begun < event; });
     if (covering == syncs.end()) return std::nullopt;
     return covering->ended;
 }
@@ -104,7 +105,7 @@ bool WriteHistory::is_finished(const WrittenFile& file, DiskRots::Area area,
     // Its next start can't tell whether the last record came with the rename, or by a torn append.
     if (area != DiskRots::Area::log && file.renamed > *synced) return true;
     for (const auto& [number, other] : files_) {
-        const bool is_sibling = std::count(siblings.begin(), siblings.end(), number) > 0;
+        const bool is_sibling = std::ranges::contains(siblings, number);
         if (!is_sibling && area != DiskRots::Area::snapshot) continue;
         const std::optional<Range<Seq>> writes = other.durable_writes();
         if (!writes) continue;
@@ -126,13 +127,13 @@ std::vector<Range<std::uint64_t>> WriteHistory::settled_bytes(
     const WrittenFile& history = known->second;
     std::vector<Range<std::uint64_t>> settled;
     Seq newest_follower = is_finished(history, area, siblings) ? no_limit : 0;
-    for (auto extent = history.extents.rbegin(); extent != history.extents.rend(); ++extent) {
-        const std::optional<Seq> synced = history.synced_at(extent->second.written);
+    for (const auto& [begin, extent] : std::views::reverse(history.extents)) {
+        const std::optional<Seq> synced = history.synced_at(extent.written);
         if (!synced) continue;
-        if (*synced < newest_follower) settled.emplace_back(extent->first, extent->second.end - 1);
-        newest_follower = std::max(newest_follower, extent->second.written);
+        if (*synced < newest_follower) settled.emplace_back(begin, extent.end - 1);
+        newest_follower = std::max(newest_follower, extent.written);
     }
-    std::reverse(settled.begin(), settled.end());
+    std::ranges::reverse(settled);
     return settled;
 }
 

@@ -48,7 +48,7 @@ void TracePacker::add(const Chunk& chunk) {
     entry.first_time = chunk.first_time;
     entry.last_time = chunk.last_time;
     directory_.push_back(entry);
-    chunks_.insert(chunks_.end(), packed.begin(), packed.end());
+    chunks_.append_range(packed);
 }
 
 Bytes TracePacker::file(const TraceHeader& head) const {
@@ -177,11 +177,11 @@ class BinaryReader final : public TraceParts {
     BinaryReader(ByteView bytes, std::string file, Extent extent)
         : bytes_(bytes), file_(std::move(file)), extent_(extent) {}
 
-    std::optional<Diagnostic> read_next() override {
+    Result<void> read_next() override {
         if (is_open_) {
             forget_last_part();
-        } else if (std::optional<Diagnostic> problem = open()) {
-            return problem;
+        } else if (auto done = open(); !done) {
+            return done;
         }
         while (!is_done()) {
             if (Problem problem = next_chunk(); !problem.empty()) return error(problem);
@@ -190,7 +190,7 @@ class BinaryReader final : public TraceParts {
         if (Problem problem = totals(); !problem.empty()) return error(problem);
         if (const auto broken = violated_in_part(header_.trace, earlier_)) return error(*broken);
         if (header_.format < trace_format_version) upgrade(header_.trace);
-        return std::nullopt;
+        return {};
     }
     bool is_done() const override { return is_open_ && chunks_read_ == directory_.size(); }
     const TraceHeader& so_far() const override { return header_; }
@@ -198,19 +198,19 @@ class BinaryReader final : public TraceParts {
     Trace take() { return std::move(header_.trace); }
 
   private:
-    std::optional<Diagnostic> open() {
+    Result<void> open() {
         if (Problem problem = magic(); !problem.empty()) return error(problem);
         std::string_view json;
         if (Problem problem = header_text(json); !problem.empty()) return error(problem);
         Result<TraceHeader> header = read_header(json, Place{file_, 0, 0, 1});
-        if (!header) return header.errors().front();
-        header_ = std::move(header.value());
+        if (!header) return header.errors();
+        header_ = std::move(*header);
         if (header_.format < trace_format_version) extent_ = Extent::whole;
         if (Problem problem = directory(); !problem.empty()) return error(problem);
         if (Problem problem = make_room(); !problem.empty()) return error(problem);
         offset_ = header_end();
         is_open_ = true;
-        return std::nullopt;
+        return {};
     }
 
     void forget_last_part() {
@@ -385,7 +385,7 @@ class BinaryReader final : public TraceParts {
 
 Result<Trace> from_binary(ByteView bytes, const std::string& file) {
     BinaryReader reader(bytes, file, BinaryReader::Extent::whole);
-    if (std::optional<Diagnostic> problem = reader.read_next()) return std::move(*problem);
+    if (const auto done = reader.read_next(); !done) return done.errors();
     return reader.take();
 }
 

@@ -24,7 +24,7 @@ const char* name_of(ChunkColumn column) {
         "op",          "term",         "a",           "b",           "fact_seq",    "fact_field",
         "fact_entity", "fact_before",  "fact_after",  "text_seq",    "text_size",   "text_bytes",
         "long_text",   "long_bytes",   "detail_seq",  "detail_key",  "detail_value"};
-    return names[static_cast<std::size_t>(column)];
+    return names[std::to_underlying(column)];
 }
 
 std::vector<std::pair<FieldState::Key, std::uint64_t>> FieldState::values() const {
@@ -85,7 +85,7 @@ void ChunkEncoder::checkpoint() {
 
 void ChunkEncoder::event(const Record& record) {
     if (range_.events++ == 0) first_time_ = record.time;
-    const auto kind = static_cast<std::uint8_t>(record.kind);
+    const auto kind = std::to_underlying(record.kind);
     at(ChunkColumn::kind).byte(kind);
     at(ChunkColumn::node).byte(static_cast<std::uint8_t>(record.node.value));
 
@@ -129,7 +129,7 @@ void ChunkEncoder::details(Details of_last_event) {
     const Seq seq = range_.first + range_.events - 1;
     for (const Detail& detail : of_last_event) {
         write_small(at(ChunkColumn::detail_seq), seq - std::exchange(last_detail_, seq));
-        at(ChunkColumn::detail_key).byte(static_cast<std::uint8_t>(detail.key));
+        at(ChunkColumn::detail_key).byte(std::to_underlying(detail.key));
         const std::uint64_t likely = std::exchange(predictions_.detail(detail.key), detail.value);
         if (!numbers_.number(detail_value_, likely, detail.value)) detail_value_.codes.byte(0);
     }

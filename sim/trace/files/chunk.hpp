@@ -214,7 +214,7 @@ class ChunkEncoder {
     Bytes columns();
 
   private:
-    ColumnWriter& at(ChunkColumn column) { return columns_[static_cast<std::size_t>(column)]; }
+    ColumnWriter& at(ChunkColumn column) { return columns_[std::to_underlying(column)]; }
     void checkpoint();
 
     FieldState& state_;

@@ -1,6 +1,8 @@
 // Reads a chunk of a binary trace, even if it is damaged.
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "sim/trace/files/chunk.hpp"
 #include "sim/trace/files/chunk_predictions.hpp"
 #include "sim/trace/files/columns.hpp"
@@ -94,7 +96,7 @@ class ChunkDecoder {
     }
 
   private:
-    ColumnReader& at(ChunkColumn column) { return columns_[static_cast<std::size_t>(column)]; }
+    ColumnReader& at(ChunkColumn column) { return columns_[std::to_underlying(column)]; }
 
     Record event(Seq seq) {
         Record record;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "sim/trace/trace.hpp"
@@ -47,14 +48,14 @@ class Predictions {
         std::uint32_t peer = 0;
     };
 
-    std::uint8_t label(Kind kind) const { return labels_[static_cast<std::size_t>(kind)]; }
+    std::uint8_t label(Kind kind) const { return labels_[std::to_underlying(kind)]; }
     Row& of(Kind kind, std::uint8_t label) {
-        std::vector<Row>& rows = rows_[static_cast<std::size_t>(kind)];
+        std::vector<Row>& rows = rows_[std::to_underlying(kind)];
         if (rows.empty()) rows.resize(256);
         return rows[label];
     }
     // Returns the value of the last detail with this key.
-    std::uint64_t& detail(DetailKey key) { return details_[static_cast<std::size_t>(key)]; }
+    std::uint64_t& detail(DetailKey key) { return details_[std::to_underlying(key)]; }
     Seq cause() const { return cause_; }
     // Returns the node of the last event, which its facts are probably about.
     std::uint8_t node() const { return node_; }
@@ -62,7 +63,7 @@ class Predictions {
     // REQUIRES: `row` is of(record.kind, record.label).
     void learn(const Record& record, Row& row) {
         row = {record.term, record.a, record.b, record.peer.value};
-        labels_[static_cast<std::size_t>(record.kind)] = record.label;
+        labels_[std::to_underlying(record.kind)] = record.label;
         cause_ = record.cause;
         node_ = static_cast<std::uint8_t>(record.node.value);
     }
@@ -70,7 +71,7 @@ class Predictions {
     void clear() {
         labels_.fill(0);
         details_.fill(0);
-        for (std::vector<Row>& rows : rows_) std::fill(rows.begin(), rows.end(), Row{});
+        for (std::vector<Row>& rows : rows_) std::ranges::fill(rows, Row{});
         cause_ = 0;
         node_ = 0;
     }

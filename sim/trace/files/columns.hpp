@@ -32,7 +32,7 @@ class ColumnWriter {
     }
     void bytes(ByteView value) {
         if (value.size() > bytes_.size() - size_) grow(value.size());
-        std::copy(value.begin(), value.end(), bytes_.begin() + static_cast<std::ptrdiff_t>(size_));
+        std::ranges::copy(value, bytes_.begin() + static_cast<std::ptrdiff_t>(size_));
         size_ += value.size();
     }
     // Writes seven bits per byte, the lowest first. The top bit is set if more bytes follow.
@@ -143,7 +143,7 @@ class WidePositions {
     }
 
     void clear() {
-        std::fill(slots_.begin(), slots_.end(), Slot{});
+        std::ranges::fill(slots_, Slot{});
         count_ = 0;
     }
 

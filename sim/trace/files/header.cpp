@@ -33,6 +33,7 @@
 #include "sim/trace/files/header.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_text.hpp"
@@ -85,7 +86,7 @@ void append_schema(std::string& out, const Schema& schema) {
     append_list(
         out += ",\"details\":", schema.details, [](std::string& to, const Schema::DetailRow& row) {
             append_string(to += fmt::format("[{},", static_cast<unsigned>(row.key)), row.name);
-            append_string(to += ',', type_names[static_cast<std::size_t>(row.type)]);
+            append_string(to += ',', type_names[std::to_underlying(row.type)]);
             if (!row.words.empty()) append_string(to += ',', row.words);
             to += ']';
         });
@@ -179,7 +180,7 @@ std::optional<Schema::DetailRow> detail_row_in(const Json& row) {
     if (!row.is_array() || row.size() < 3 || row.size() > 4) return std::nullopt;
     const std::uint64_t key = number_in(row[0]).value_or(256);
     const auto name = string_in(row[1]);
-    const auto type = std::find(type_names.begin(), type_names.end(), string_in(row[2]));
+    const auto type = std::ranges::find(type_names, string_in(row[2]));
     const auto words = row.size() == 4 ? string_in(row[3]) : "";
     if (key > 255 || !name || type == type_names.end() || !words) return std::nullopt;
     return Schema::DetailRow{static_cast<DetailKey>(key), *name,

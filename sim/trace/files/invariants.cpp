@@ -144,8 +144,7 @@ std::optional<std::string> violated_invariant(const Trace& trace) {
 
 bool is_within(const TraceFinding& finding, Seq last) {
     const auto is_missing = [last](Seq seq) { return seq == 0 || seq > last; };
-    return finding.event <= last &&
-           std::none_of(finding.events.begin(), finding.events.end(), is_missing);
+    return finding.event <= last && std::ranges::none_of(finding.events, is_missing);
 }
 
 std::optional<std::string> violated_in_file(const Trace& trace) {

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
@@ -89,7 +91,7 @@ JournalWriter::JournalWriter(const JournalHeader& header) {
 }
 
 void JournalWriter::on_record(const Record& record, std::string_view text) {
-    out_.byte(static_cast<std::uint8_t>(Tag::record));
+    out_.byte(std::to_underlying(Tag::record));
     for (const std::uint64_t number :
          {bits(record.time) - bits(last_), record.seq - record.cause,
           static_cast<std::uint64_t>(record.kind), std::uint64_t{record.label},
@@ -101,23 +103,23 @@ void JournalWriter::on_record(const Record& record, std::string_view text) {
 }
 
 void JournalWriter::on_details(Details details) {
-    out_.byte(static_cast<std::uint8_t>(Tag::details));
+    out_.byte(std::to_underlying(Tag::details));
     out_.varint(static_cast<std::uint64_t>(details.end() - details.begin()));
     for (const Detail& detail : details) {
-        out_.byte(static_cast<std::uint8_t>(detail.key));
+        out_.byte(std::to_underlying(detail.key));
         out_.varint(detail.value);
     }
 }
 
 // A journal has only facts about its own server. Their old values follow from the earlier facts.
 void JournalWriter::on_fact(const Fact& fact) {
-    out_.byte(static_cast<std::uint8_t>(Tag::fact));
+    out_.byte(std::to_underlying(Tag::fact));
     out_.byte(fact.field);
     out_.varint(fact.after);
 }
 
 void JournalWriter::end_early() {
-    out_.byte(static_cast<std::uint8_t>(Tag::early_end));
+    out_.byte(std::to_underlying(Tag::early_end));
 }
 
 void JournalWriter::write_text(std::string_view text) {

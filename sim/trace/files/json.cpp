@@ -374,8 +374,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
     const auto next_line = [&] {
         const std::string_view blank = rest.substr(0, rest.size() - trimmed_left(rest).size());
         rest.remove_prefix(blank.size());
-        if (!rest.empty())
-            line_number += 1 + static_cast<int>(std::count(blank.begin(), blank.end(), '\n'));
+        if (!rest.empty()) line_number += 1 + static_cast<int>(std::ranges::count(blank, '\n'));
         return take_line(rest);
     };
     const auto is_cut_off = [&] { return rest.empty() && !text.ends_with('\n'); };
@@ -391,10 +390,9 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
             return error("the trace is cut off in the middle of its header");
         return header.errors();
     }
-    Trace trace = std::move(header.value().trace);
+    Trace trace = std::move(header->trace);
     constexpr std::size_t shortest_line = 20;
-    trace.records.reserve(
-        std::min<std::size_t>(header.value().events, text.size() / shortest_line));
+    trace.records.reserve(std::min<std::size_t>(header->events, text.size() / shortest_line));
     JsonLine parser;
     LineReader reader(trace);
     for (std::string_view line = next_line(); !line.empty(); line = next_line()) {
@@ -405,7 +403,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
                                       : "this line is not JSON");
         if (Problem problem = reader.read(*json); !problem.empty()) return error(problem);
     }
-    const TraceHeader& claims = header.value();
+    const TraceHeader& claims = *header;
     for (const auto& [what, claimed, found] :
          {std::tuple("events", claims.events, trace.records.size()),
           std::tuple("facts", claims.facts, trace.facts.size()),

@@ -26,7 +26,7 @@ std::string_view bare_token(std::string_view text) {
     const auto ends_token = [](char c) {
         return c == ',' || c == ']' || c == '}' || c == '\0' || is_json_blank(c);
     };
-    return {text.begin(), std::find_if(text.begin(), text.end(), ends_token)};
+    return {text.begin(), std::ranges::find_if(text, ends_token)};
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ const JsonValue* JsonLine::parse(std::string_view line) {
             return nullptr;
         }
     }
-    return std::all_of(rest_.begin(), rest_.end(), is_json_blank) ? values_.data() : nullptr;
+    return std::ranges::all_of(rest_, is_json_blank) ? values_.data() : nullptr;
 }
 
 // Skips blanks, and then `mark` if it is next. Returns true if it was.
@@ -96,7 +96,7 @@ bool JsonLine::read_scalar(JsonValue& value) {
     if (skip('"')) {
         const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
         value.type = JsonValue::Type::text;
-        value.text = {rest_.begin(), std::find_if_not(rest_.begin(), rest_.end(), is_plain)};
+        value.text = {rest_.begin(), std::ranges::find_if_not(rest_, is_plain)};
         const bool is_all_plain = rest_.substr(value.text.size()).starts_with('"');
         rest_ = {rest_.data() - 1, rest_.size() + 1};
         value.source = is_all_plain ? rest_.substr(0, value.text.size() + 2) : quoted_token(rest_);

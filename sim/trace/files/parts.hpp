@@ -20,7 +20,7 @@ class TraceParts {
     virtual ~TraceParts() = default;
 
     // Reads the next part, or returns an error. There is at least one. REQUIRES: !is_done().
-    virtual std::optional<Diagnostic> read_next() = 0;
+    virtual Result<void> read_next() = 0;
     virtual bool is_done() const = 0;
 
     // Returns the counts of the whole file, and the trace as far as it is in memory. That trace has

@@ -68,7 +68,7 @@ std::optional<TraceFinding::Entry> entry_in(std::string_view word) {
 
 template <class Item>
 void add_once(std::vector<Item>& items, Item item) {
-    if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
+    if (!std::ranges::contains(items, item)) items.push_back(item);
 }
 
 // Reads the servers and entries that the sentence names, in their order.
@@ -90,7 +90,7 @@ TraceFinding finding_in(std::string verdict, std::string_view text) {
     finding.id = finding.name;
     if (finding.id.starts_with("audit:")) finding.id[5] = '_';
     finding.id = finding.id.substr(0, finding.id.find(':'));
-    std::replace(finding.id.begin(), finding.id.end(), ' ', '_');
+    std::ranges::replace(finding.id, ' ', '_');
     if (finding.verdict == "safety") read_involved(finding);
     finding.message = stop_message_in(finding);
     return finding;
@@ -145,7 +145,7 @@ std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
     for (const Trace::TextOf& event_text : trace.texts) {
         const Record& event = trace.records[event_text.seq - 1];
         if (event.kind == step_event &&
-            finding.sentence.find("'" + std::string(event_text.text) + "'") != std::string::npos)
+            finding.sentence.contains("'" + std::string(event_text.text) + "'"))
             line = event.a;
     }
     return line;
@@ -159,10 +159,9 @@ void read_verdict(Trace& trace) {
     if (!text.contains(": ")) return;
     TraceFinding finding = finding_in(std::move(verdict), text);
     std::vector<TraceFinding>& findings = trace.findings;
-    const auto same =
-        std::find_if(findings.begin(), findings.end(), [&finding](const TraceFinding& known) {
-            return known.name == finding.name && known.sentence == finding.sentence;
-        });
+    const auto same = std::ranges::find_if(findings, [&finding](const TraceFinding& known) {
+        return known.name == finding.name && known.sentence == finding.sentence;
+    });
     if (same != findings.end()) {
         std::rotate(findings.begin(), same, same + 1);
         return;

@@ -17,7 +17,7 @@ inline constexpr Kind step_event{83};
 // Returns the index of the word in the list, or nullopt.
 template <class List>
 std::optional<std::uint64_t> position_in(const List& list, std::string_view word) {
-    const auto found = std::find(list.begin(), list.end(), word);
+    const auto found = std::ranges::find(list, word);
     if (found == list.end()) return std::nullopt;
     return static_cast<std::uint64_t>(found - list.begin());
 }

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "sim/base/text.hpp"
@@ -35,12 +36,12 @@ std::vector<FileTree::PathEntry> files_matching(const FileTree& files,
     std::vector<FileTree::PathEntry> found = files.list();
     std::erase_if(found, [&](const FileTree::PathEntry& entry) {
         return files.find(entry.number)->is_folder ||
-               std::none_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
+               std::ranges::none_of(patterns, [&](const std::string& pattern) {
                    return matches_pattern(entry.path, pattern);
                });
     });
-    std::stable_sort(found.begin(), found.end(),
-                     [](const auto& a, const auto& b) { return a.number < b.number; });
+    std::ranges::stable_sort(found,
+                             [](const auto& a, const auto& b) { return a.number < b.number; });
     return found;
 }
 
@@ -71,11 +72,11 @@ std::vector<DamageTarget> targets_of_flip(const OwnFiles& disk, const DiskRots& 
 
 // Returns the size of a file without the zeros that a store has preallocated at its end.
 std::uint64_t size_of_data(const FileTree::File& file) {
-    for (auto block = file.blocks.rbegin(); block != file.blocks.rend(); ++block) {
+    for (const auto& [position, block] : std::views::reverse(file.blocks)) {
         std::size_t used = FileTree::block_size;
-        while (used > 0 && (*block->second)[used - 1] == 0) --used;
+        while (used > 0 && (*block)[used - 1] == 0) --used;
         if (used == 0) continue;
-        const std::uint64_t end = block->first * FileTree::block_size + used;
+        const std::uint64_t end = position * FileTree::block_size + used;
         return file.size - end < shortest_padding ? file.size : end;
     }
     return 0;
@@ -96,10 +97,8 @@ std::vector<DamageTarget> targets_of(const OwnFiles& disk, const MachineFault& d
 }
 
 Record damage_event(FileDamage::Kind kind, std::uint64_t offset, std::uint64_t amount) {
-    return {.kind = Kind::file_damaged,
-            .label = static_cast<std::uint8_t>(kind),
-            .a = offset,
-            .b = amount};
+    return {
+        .kind = Kind::file_damaged, .label = std::to_underlying(kind), .a = offset, .b = amount};
 }
 
 // Half of the flips hit the newest file, because a store may never read its older ones again.
@@ -140,9 +139,8 @@ DrawnDamage draw_damage(const MachineFault& damage, const std::vector<DamageTarg
     const FileTree::File& file = *files.find(newest.number);
     if (loss->part == DiskLoses::Part::end)
         return draw_lost_end(newest, size_of_data(file), loss->bytes, key);
-    const auto name = std::find_if(file.links.begin(), file.links.end(), [&](const FileName& link) {
-        return files.path_of(link) == newest.path;
-    });
+    const auto name = std::ranges::find_if(
+        file.links, [&](const FileName& link) { return files.path_of(link) == newest.path; });
     return {{FileChange::Kind::unlink, newest.number, *name},
             damage_event(FileDamage::Kind::file, 0, file.size),
             newest.path};
@@ -206,8 +204,8 @@ std::string World::why_undamaged(NodeId id, const MachineFault& damage) const {
     if (!checked.contains(rot.area)) return "the adapter declares no checked files of that kind";
     const std::string patterns = printable(fmt::to_string(fmt::join(checked.at(rot.area), " ")));
     const auto matching = files_matching(host.files->record.files(), checked.at(rot.area));
-    if (std::none_of(matching.begin(), matching.end(),
-                     [&rot](const FileTree::PathEntry& file) { return is_selected(file, rot); }))
+    if (std::ranges::none_of(
+            matching, [&rot](const FileTree::PathEntry& file) { return is_selected(file, rot); }))
         return fmt::format("{} had no such file among the checked ones, '{}'; {}", name, patterns,
                            files);
     return fmt::format("{} had no bytes in '{}' that a later write shows to be whole; {}", name,

@@ -1,5 +1,6 @@
 // Connects the files of a Raft's own storage code to the simulation's time, faults, and trace.
 #include <algorithm>
+#include <utility>
 
 #include "sim/disk/file_system/file_record.hpp"
 #include "sim/world/world_state.hpp"
@@ -31,7 +32,7 @@ bool names_file(const DiskFault& active, FileNumber number, const FileTree& file
     const FileTree::File* file = files.find(number);
     if (fails == nullptr || fails->files.is_empty() || file == nullptr) return false;
     if (number == root_folder) return matches_pattern(".", fails->files.c_str());
-    return std::any_of(file->links.begin(), file->links.end(), [&](const FileName& link) {
+    return std::ranges::any_of(file->links, [&](const FileName& link) {
         return matches_pattern(files.path_of(link), fails->files.c_str());
     });
 }
@@ -47,7 +48,7 @@ std::vector<DiskFault>::iterator fault_for(Host& host, FileNumber file,
                                            std::initializer_list<FileError> errors) {
     auto found = host.disk_faults.end();
     for (auto active = host.disk_faults.begin(); active != host.disk_faults.end(); ++active) {
-        if (std::count(errors.begin(), errors.end(), file_error_of(active->fault)) == 0) continue;
+        if (!std::ranges::contains(errors, file_error_of(active->fault))) continue;
         if (is_of_whole_disk(*active)) return active;
         if (found == host.disk_faults.end() &&
             names_file(*active, file, host.files->record.files()))
@@ -69,7 +70,7 @@ OwnDisk SimulatedMachine::own_disk() {
     OwnDisk disk{
         &host_.files->record.files(), 0, &host_.files->memo, {}, host_.damage, host_.files->cuts};
     for (const DiskFault& active : host_.disk_faults) {
-        auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
+        auto error = std::to_underlying(file_error_of(active.fault));
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         constexpr unsigned shift_of_read_count = 16;  // see OwnDisk::errors
         // If several faults of the whole disk wait for their n-th read, the first sets the count.
@@ -94,7 +95,7 @@ void World::State::change_file(Host& host, const FileChange& change) {
     // A sync that fails still takes time, so end_file_sync() records its error.
     const Seq event =
         record({.kind = has_error && !change.is_sync() ? Kind::file_error : Kind::file_call,
-                .label = static_cast<std::uint8_t>(change.kind),
+                .label = std::to_underlying(change.kind),
                 .node = id,
                 .a = change.offset,
                 .b = change.data.size()},
@@ -151,7 +152,7 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
                             (sync.ticket != 0 && fail_file_sync(host, sync.own.file));
     const FileSystemRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
     cause = record({.kind = has_failed ? Kind::file_error : Kind::file_synced,
-                    .label = static_cast<std::uint8_t>(sync.own.kind),
+                    .label = std::to_underlying(sync.own.kind),
                     .node = host.machine.id()},
                    {}, "");
     if (has_failed) {
@@ -171,7 +172,7 @@ void World::State::lose_power(Host& host, CrashStyle style) {
     host.files->history.lose_power();
     for (const auto& loss : host.files->record.lose_power({key, style, settings.disk.sector})) {
         const Seq event = record({.kind = Kind::file_lost,
-                                  .label = static_cast<std::uint8_t>(loss.kind),
+                                  .label = std::to_underlying(loss.kind),
                                   .node = id,
                                   .a = loss.event,
                                   .b = static_cast<std::uint64_t>(loss.fate)},

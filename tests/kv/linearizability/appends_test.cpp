@@ -139,7 +139,7 @@ TEST(PrefixIndex, FindsAllPrefixesOfAText) {
             numbers.push_back(number);
             return false;
         });
-        std::sort(numbers.begin(), numbers.end());
+        std::ranges::sort(numbers);
         return numbers;
     };
     EXPECT_EQ(found("abcd"), (std::vector<std::uint32_t>{0, 1, 2, 3, 7}));

@@ -72,7 +72,7 @@ TEST(Causes, NameAWrongDequeue) {
     const std::vector<std::string> one = {"1 :invoke :enqueue 5", "1 :ok :enqueue 5"};
     const auto then = [&](const std::vector<std::string>& more) {
         std::vector<std::string> all = one;
-        all.insert(all.end(), more.begin(), more.end());
+        all.append_range(more);
         return said<Queue>(queue_cause, all);
     };
     EXPECT_TRUE(

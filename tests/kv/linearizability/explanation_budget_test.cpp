@@ -24,7 +24,7 @@ History with_other_answer(const History& history, std::size_t index, const std::
         if (operation.response.outcome != Outcome::unknown)
             events.emplace_back(operation.return_position, &operation);
     }
-    std::sort(events.begin(), events.end());
+    std::ranges::sort(events);
     History other(history.initial());
     for (const auto& [at, operation] : events) {
         const bool is_liar = operation == &history.operations()[index];
@@ -58,7 +58,7 @@ const History& hard_history() {
 
 void expect_true_but_short(const Violation& violation) {
     EXPECT_FALSE(violation.is_core_minimal);
-    EXPECT_NE(violation.sentence.find("ran out"), std::string::npos) << violation.sentence;
+    EXPECT_TRUE(violation.sentence.contains("ran out")) << violation.sentence;
     EXPECT_EQ(check(with_answers_only_to(hard_history(), violation.core)).judgement,
               Judgement::not_linearizable);
 }
@@ -151,7 +151,7 @@ TEST(ExplanationBudget, IsSmallForAnEasyHistory) {
     const Verdict verdict = check(with_lie(good, Lie::stale_read).value());
     ASSERT_EQ(verdict.judgement, Judgement::not_linearizable);
     EXPECT_TRUE(verdict.violation->is_core_minimal);
-    EXPECT_EQ(verdict.violation->sentence.find("ran out"), std::string::npos);
+    EXPECT_FALSE(verdict.violation->sentence.contains("ran out"));
 }
 
 }  // namespace

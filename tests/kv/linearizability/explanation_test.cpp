@@ -58,7 +58,7 @@ TEST(Explanation, DoesNotCallAWriteLostThatAnotherMayHaveHidden) {
     EXPECT_TRUE(mentions(violation.sentence,
                          {"c3's get of x returned \"1\"", "c1's put of \"2\" to x was acknowledged",
                           "nothing wrote \"1\""}));
-    EXPECT_EQ(violation.sentence.find("no answer ever showed"), std::string::npos);
+    EXPECT_FALSE(violation.sentence.contains("no answer ever showed"));
 }
 
 TEST(Explanation, NamesAValueThatWasNeverWritten) {
@@ -123,9 +123,8 @@ TEST(Explanation, DoesNotCallACasToTheSameValueAnOverwrite) {
                                               {2, cas("p", "p"), done(), 3, 4},
                                               {3, append("a"), done(), 5, 6},
                                               {4, get(), saw("p"), 7, 8}});
-    EXPECT_EQ(violation.sentence.find("overwritten"), std::string::npos) << violation.sentence;
-    EXPECT_NE(violation.sentence.find("what it added is missing"), std::string::npos)
-        << violation.sentence;
+    EXPECT_FALSE(violation.sentence.contains("overwritten")) << violation.sentence;
+    EXPECT_TRUE(violation.sentence.contains("what it added is missing")) << violation.sentence;
 }
 
 TEST(Explanation, NamesAnAppendThatFollowsTwoTexts) {
@@ -196,8 +195,8 @@ TEST(Explanation, DoesNotCallAnAppendRepeatedIfOthersExplainTheText) {
                                               {1, append("b"), done(), 4, 5},
                                               {1, put("c"), done(), 6, 7},
                                               {3, get(), saw("abab"), 8, 9}});
-    EXPECT_EQ(violation.sentence.find("twice"), std::string::npos) << violation.sentence;
-    EXPECT_NE(violation.sentence.find("c1's put of \"c\""), std::string::npos);
+    EXPECT_FALSE(violation.sentence.contains("twice")) << violation.sentence;
+    EXPECT_TRUE(violation.sentence.contains("c1's put of \"c\""));
 }
 
 TEST(Explanation, NamesAValueThatCameBack) {

@@ -48,8 +48,7 @@ History with_answer(const History& history, const Operation& liar, const Value& 
         if (operations[i].return_position != never_returned)
             events.push_back({operations[i].return_position, i});
     }
-    std::sort(events.begin(), events.end(),
-              [](const Event& a, const Event& b) { return a.at < b.at; });
+    std::ranges::sort(events, {}, &Event::at);
     History changed(history.initial());
     for (const Event& event : events) {
         const Operation& operation = operations[event.operation];
@@ -72,10 +71,7 @@ class Liar {
             if (operation.return_position != never_returned)
                 puts_[operation.key_number].push_back(&operation);
         }
-        for (auto& [key, puts] : puts_)
-            std::sort(puts.begin(), puts.end(), [](const Operation* a, const Operation* b) {
-                return a->return_position < b->return_position;
-            });
+        for (auto& [key, puts] : puts_) std::ranges::sort(puts, {}, &Operation::return_position);
     }
 
     // Returns the get and its wrong answer, or nullopt if there is none.
@@ -98,9 +94,8 @@ class Liar {
     const Operation* last_returned(std::uint32_t key, Position end) const {
         const auto puts = puts_.find(key);
         if (puts == puts_.end()) return nullptr;
-        const auto at = std::lower_bound(
-            puts->second.begin(), puts->second.end(), end,
-            [](const Operation* put, Position p) { return put->return_position < p; });
+        const auto at =
+            std::ranges::lower_bound(puts->second, end, {}, &Operation::return_position);
         return at == puts->second.begin() ? nullptr : *(at - 1);
     }
     const Operation* last_put_before(const Operation& get) const {

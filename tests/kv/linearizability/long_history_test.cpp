@@ -72,8 +72,7 @@ void expect_rejected(const History& history, Lie lie) {
         const std::size_t index = *history.find(id);
         return bad->operations()[index].response != history.operations()[index].response;
     };
-    EXPECT_TRUE(
-        std::any_of(verdict.violation->core.begin(), verdict.violation->core.end(), is_false));
+    EXPECT_TRUE(std::ranges::any_of(verdict.violation->core, is_false));
 }
 
 void expect_right_verdicts(const LongShape& shape) {

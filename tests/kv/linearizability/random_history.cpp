@@ -182,13 +182,7 @@ RandomHistory random_history(const Shape& shape) {
     return Drawing(shape).draw();
 }
 
-namespace {
-
-bool is_among(OperationId id, const std::vector<OperationId>& ids) {
-    return std::find(ids.begin(), ids.end(), id) != ids.end();
-}
-
-}  // namespace
+namespace {}  // namespace
 
 History with_answers_only_to(const History& history, const std::vector<OperationId>& known) {
     struct Event {
@@ -199,13 +193,12 @@ History with_answers_only_to(const History& history, const std::vector<Operation
     for (const Operation& operation : history.operations()) {
         const Outcome outcome = operation.response.outcome;
         const bool effective = outcome == Outcome::ok || outcome == Outcome::unknown;
-        const bool kept = is_among(operation.id, known);
+        const bool kept = std::ranges::contains(known, operation.id);
         if (effective || kept) events.push_back({operation.call_position, &operation});
         if (kept && outcome != Outcome::unknown)
             events.push_back({operation.return_position, &operation});
     }
-    std::sort(events.begin(), events.end(),
-              [](const Event& a, const Event& b) { return a.at < b.at; });
+    std::ranges::sort(events, {}, &Event::at);
     History rest(history.initial());
     for (const Event& event : events) {
         const Operation& operation = *event.operation;

@@ -40,7 +40,7 @@ TEST(Edges, TellWhoReturnedBeforeWhomAndWhoReadWhom) {
     ASSERT_TRUE(verdict.violation);
     const std::vector<Edge>& edges = verdict.violation->edges;
     const auto has = [&](std::uint64_t from, std::uint64_t to, Reason reason) {
-        return std::any_of(edges.begin(), edges.end(), [&](const Edge& edge) {
+        return std::ranges::any_of(edges, [&](const Edge& edge) {
             return edge.from.value == from && edge.to.value == to && edge.reason == reason;
         });
     };

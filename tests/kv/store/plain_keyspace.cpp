@@ -95,7 +95,7 @@ bool PlainKeyspace::holds(const Comparison& comparison) const {
     std::vector<Pair> pairs = in(comparison.keys, before_);
     if (pairs.empty() && is_of_value) return false;
     if (pairs.empty()) pairs.emplace_back();
-    return std::all_of(pairs.begin(), pairs.end(), [&](const Pair& pair) {
+    return std::ranges::all_of(pairs, [&](const Pair& pair) {
         const std::string is = text_of(pair, comparison.attribute);
         const std::string wanted = is_of_value ? comparison.text : text_of(comparison.number);
         const std::vector<bool> results{is == wanted, is > wanted, is < wanted, is != wanted};
@@ -117,7 +117,7 @@ Answer PlainKeyspace::run(const Read& read) {
     std::vector<Pair> pairs = in(read.keys, pairs_);
     Answer answer{.revision = revision_, .count = std::ssize(pairs)};
     if (read.detail == Read::Detail::count) return answer;
-    std::stable_sort(pairs.begin(), pairs.end(), [&read](const Pair& a, const Pair& b) {
+    std::ranges::stable_sort(pairs, [&read](const Pair& a, const Pair& b) {
         const int order = text_of(a, read.sort_by).compare(text_of(b, read.sort_by));
         return read.order == Read::Order::ascending ? order < 0 : order > 0;
     });

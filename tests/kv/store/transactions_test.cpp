@@ -173,8 +173,8 @@ class TransactionLoad final : private ClientListener {
 
 // The order of the log must explain every answer, and respect the order in time.
 void expect_strictly_serializable(std::vector<TransactionLoad::Done> all) {
-    std::stable_sort(all.begin(), all.end(),
-                     [](const auto& a, const auto& b) { return a.place() < b.place(); });
+    std::ranges::stable_sort(all,
+                             [](const auto& a, const auto& b) { return a.place() < b.place(); });
     PlainKeyspace model;
     Time latest_call;
     for (const TransactionLoad::Done& done : all) {
@@ -204,8 +204,7 @@ TEST(Transactions, AreStrictlySerializableUnderFaults) {
                                         {{crash, often, briefly, "crash"},
                                          {sim::ChaosPartition{}, often, briefly, "partition"}}});
         TransactionLoad load(cluster, Time{} + seconds(8));
-        ASSERT_TRUE(run_until(
-            cluster, [&] { return load.is_done(); }, seconds(60)));
+        ASSERT_TRUE(run_until(cluster, [&] { return load.is_done(); }, seconds(60)));
         EXPECT_FALSE(cluster.failed_check());
         EXPECT_TRUE(cluster.safety().findings().is_empty());
         EXPECT_GT(load.all.size(), 50U);
@@ -223,8 +222,7 @@ TEST(Client, RetriesAtOnceWhenItLearnsOfAnotherLeader) {
     cluster.world().inject(sim::OnMachines{NodeSet::of(old), Crash{}});
     cluster.submit(1, {{1}, Request::put("x", "1"), nobody, {}});
     first.follow(elect(cluster));
-    EXPECT_TRUE(run_until(
-        cluster, [&] { return cluster.is_idle(1); }, milliseconds(100)));
+    EXPECT_TRUE(run_until(cluster, [&] { return cluster.is_idle(1); }, milliseconds(100)));
     EXPECT_EQ(cluster.operations().answered(), 1U);
 }
 

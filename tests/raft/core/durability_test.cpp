@@ -5,6 +5,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <ranges>
 #include <vector>
 
 #include "sim/base/check.hpp"
@@ -94,8 +95,8 @@ class AllWrites {
     }
     Index log() const { return log_; }
     Token holding(Index match) const {
-        for (auto write = writes_.rbegin(); write != writes_.rend(); ++write)
-            if (write->first <= match) return write->token;
+        for (const Write& write : std::views::reverse(writes_))
+            if (write.first <= match) return write.token;
         return {};
     }
 

@@ -187,8 +187,7 @@ TEST(Election, TimeoutsAreRandomButRepeatable) {
     EXPECT_EQ(timeouts(1), timeouts(1));
     EXPECT_NE(timeouts(1), timeouts(2));
     const auto spans = timeouts(3);
-    EXPECT_NE(*std::min_element(spans.begin(), spans.end()),
-              *std::max_element(spans.begin(), spans.end()));
+    EXPECT_NE(*std::ranges::min_element(spans), *std::ranges::max_element(spans));
 }
 
 TEST(Election, SettingTheClockBackDoesNotDelayTheElection) {

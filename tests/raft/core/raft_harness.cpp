@@ -172,8 +172,7 @@ void RaftHarness::sync_once(NodeId server) {
 
 void RaftHarness::fail_sync(NodeId server, FileId file) {
     auto& asked = members_.at(server.value).disk.asked;
-    const auto found = std::find_if(asked.begin(), asked.end(),
-                                    [file](const FileSync& sync) { return sync.file == file; });
+    const auto found = std::ranges::find(asked, file, &FileSync::file);
     CHECK(found != asked.end(), "{} has not requested this sync", name_of(server));
     const FileSync sync = *found;
     asked.erase(found);
@@ -293,8 +292,7 @@ void RaftHarness::write_to_disk(Member& member, const Effects& effects) {
         Bytes& file = member.disk.written[static_cast<std::size_t>(write.file)];
         const ByteView bytes = effects.view(write.bytes);
         file.resize(std::max(file.size(), static_cast<std::size_t>(write.offset) + bytes.size()));
-        std::copy(bytes.begin(), bytes.end(),
-                  file.begin() + static_cast<std::ptrdiff_t>(write.offset));
+        std::ranges::copy(bytes, file.begin() + static_cast<std::ptrdiff_t>(write.offset));
     }
     for (const FileSync& sync : effects.syncs) member.disk.asked.push_back(sync);
 }

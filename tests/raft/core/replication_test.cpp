@@ -79,7 +79,7 @@ TEST(Replication, CommittedEntriesAreNeverRemoved) {
         EXPECT_EQ(cluster.log_of(s1), "1^1 2^1");
         EXPECT_EQ(cluster.core(s1).commit(), Index{2});
         const auto& said = cluster.effects_of(s1).observations;
-        EXPECT_TRUE(std::any_of(said.begin(), said.end(), [](const Observation& o) {
+        EXPECT_TRUE(std::ranges::any_of(said, [](const Observation& o) {
             return o.kind == ObservationKind::dropped &&
                    o.detail == static_cast<std::uint8_t>(DropReason::contradicts_commit);
         }));

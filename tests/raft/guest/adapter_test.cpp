@@ -50,7 +50,7 @@ ww_raft usable() {
 void expect_problem(const ww_raft& raft, const std::string& words) {
     const std::string problem = Adapter::problem_with(&raft);
     EXPECT_EQ(problem.empty(), words.empty()) << problem;
-    EXPECT_NE(problem.find(words), std::string::npos) << problem;
+    EXPECT_TRUE(problem.contains(words)) << problem;
 }
 
 TEST(Adapter, MayDeclareOnlyOneThingAboutASwitch) {
@@ -117,7 +117,7 @@ TEST(Adapter, DeclaresDamageOnlyTogetherWithFiles) {
 }
 
 TEST(Adapter, NamesAnOptionOnlyIfThatAndItsFeatureExist) {
-    const std::tuple<const char * ww_raft::*, std::string, const char*> cases[] = {
+    const std::tuple<const char* ww_raft::*, std::string, const char*> cases[] = {
         {&ww_raft::files_option, "files_option", "WW_SUPPORTS_FILES"},
         {&ww_raft::rot_option, "rot_option", "checked_log, checked_meta, or checked_snapshot"},
         {&ww_raft::save_errors_option, "save_errors_option", "WW_SUPPORTS_SAVE_ERRORS"}};

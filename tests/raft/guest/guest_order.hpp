@@ -106,7 +106,7 @@ class GuestOrder : public ::testing::Test, StateMachine {
                 recounted = seen.entry.index;
         }
         if (!effects_.writes.empty()) add("write");
-        syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
+        syncs_.append_range(effects_.syncs);
         for (const Outgoing& message : effects_.messages) {
             if (message.after > effects_.durable)
                 add("hold");

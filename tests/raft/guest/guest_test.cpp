@@ -41,10 +41,9 @@ class GuestTest : public ::testing::Test {
         step(Synced{sync.token, sync.file, SyncOutcome::durable});
         note_syncs();
     }
-    void note_syncs() { syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end()); }
+    void note_syncs() { syncs_.append_range(effects_.syncs); }
     bool observed(ObservationKind kind) const {
-        return std::any_of(effects_.observations.begin(), effects_.observations.end(),
-                           [kind](const Observation& o) { return o.kind == kind; });
+        return std::ranges::contains(effects_.observations, kind, &Observation::kind);
     }
     // Returns the failure that the next packet causes; empty if there is none.
     std::string failure_of(const std::function<void(ww_harness&)>& act) {
@@ -76,8 +75,7 @@ TEST_F(GuestTest, RefusesACallWithTooManyActions) {
     };
     EXPECT_EQ(failure_of(logging(most_actions)), "");
     EXPECT_EQ(failure_of(logging(most_actions)), "") << "each call counts by itself";
-    EXPECT_NE(failure_of(logging(most_actions + 1)).find("limit of 1000000 actions"),
-              std::string::npos);
+    EXPECT_TRUE(failure_of(logging(most_actions + 1)).contains("limit of 1000000 actions"));
 }
 
 // The sizes are wrong, so the guest would crash if it copied anything.
@@ -98,9 +96,7 @@ TEST_F(GuestTest, RefusesACallWithTooMuchBeforeItCopiesThat) {
     };
     const std::function<void(ww_harness&)> acts[] = {
         [&](ww_harness& harness) { harness.apply(&harness, 1, huge); },
-        [&](ww_harness& harness) {
-            harness.restore(&harness, 1, {"", SIZE_MAX});
-        },
+        [&](ww_harness& harness) { harness.restore(&harness, 1, {"", SIZE_MAX}); },
         [&](ww_harness& harness) {
             ww_message message{};
             message.struct_size = sizeof message;

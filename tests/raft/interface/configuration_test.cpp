@@ -61,7 +61,7 @@ RC_GTEST_PROP(Configuration, ReachedIsTheLargestValueOfAMajority, ()) {
     const Configuration configuration(NodeSet::first(n));
     const int reached = configuration.reached([&](NodeId id) { return values[id.value - 1]; });
     const auto have = [&values](int least) {
-        return std::count_if(values.begin(), values.end(), [least](int v) { return v >= least; });
+        return std::ranges::count_if(values, [least](int v) { return v >= least; });
     };
     RC_ASSERT(have(reached) >= majority_of(configuration.voters()));
     RC_ASSERT(have(reached + 1) < majority_of(configuration.voters()));

@@ -30,8 +30,7 @@ struct Written {
         const FileWrite write = file.append({{{term}, node(1)}, first, entries, 0}, out);
         const auto end = static_cast<std::size_t>(write.offset) + out.size();
         bytes.resize(std::max(bytes.size(), end));
-        std::copy(out.begin(), out.end(),
-                  bytes.begin() + static_cast<std::ptrdiff_t>(write.offset));
+        std::ranges::copy(out, bytes.begin() + static_cast<std::ptrdiff_t>(write.offset));
         ends.push_back(end);
         hashes.push_back(log.hash_at(log.last().index));
         lasts.push_back(log.last().index);
@@ -80,7 +79,7 @@ TEST(LogFile, TruncatedFileKeepsTheWholeRecords) {
     for (std::size_t size = 0; size <= w.bytes.size(); ++size) {
         const LogFile::Contents contents = contents_of(ByteView(w.bytes).first(size));
         const auto whole = static_cast<std::size_t>(
-            std::count_if(w.ends.begin(), w.ends.end(), [size](auto end) { return end <= size; }));
+            std::ranges::count_if(w.ends, [size](auto end) { return end <= size; }));
         EXPECT_EQ(contents.end.offset, whole == 0 ? 0 : w.ends[whole - 1]) << size;
         EXPECT_EQ(contents.log.last().index, whole == 0 ? Index{} : w.lasts[whole - 1]) << size;
         EXPECT_EQ(contents.log.hash_at(contents.log.last().index),

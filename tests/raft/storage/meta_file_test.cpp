@@ -15,7 +15,7 @@ void write_to(Bytes& file, MetaFile& meta, HardState hard_state) {
     const FileWrite write = meta.write(hard_state, 7, out);
     const auto offset = static_cast<std::size_t>(write.offset);
     file.resize(std::max(file.size(), offset + out.size()));
-    std::copy(out.begin(), out.end(), file.begin() + static_cast<std::ptrdiff_t>(offset));
+    std::ranges::copy(out, file.begin() + static_cast<std::ptrdiff_t>(offset));
 }
 
 HardState term(std::uint64_t value) {

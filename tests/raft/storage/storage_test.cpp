@@ -58,8 +58,7 @@ class CrashingDisk {
     static void apply(Bytes& content, const Write& write) {
         const auto offset = static_cast<std::size_t>(write.offset);
         content.resize(std::max(content.size(), offset + write.bytes.size()));
-        std::copy(write.bytes.begin(), write.bytes.end(),
-                  content.begin() + static_cast<std::ptrdiff_t>(offset));
+        std::ranges::copy(write.bytes, content.begin() + static_cast<std::ptrdiff_t>(offset));
     }
     // Writes each sector completely or not at all.
     static void lose_sectors(Bytes& content, const Write& write) {
@@ -285,8 +284,7 @@ std::variant<Recovered, Corruption> recovered_without(FileId lost) {
         Bytes& file = files[static_cast<std::size_t>(write.file)];
         const ByteView bytes = effects.view(write.bytes);
         file.resize(std::max(file.size(), static_cast<std::size_t>(write.offset) + bytes.size()));
-        std::copy(bytes.begin(), bytes.end(),
-                  file.begin() + static_cast<std::ptrdiff_t>(write.offset));
+        std::ranges::copy(bytes, file.begin() + static_cast<std::ptrdiff_t>(write.offset));
     }
     DiskImage image;
     for (std::size_t i = 0; i < file_count; ++i) {

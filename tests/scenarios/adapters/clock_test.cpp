@@ -46,7 +46,7 @@ TEST(AnAdaptersClock, NeverGoesBack) {
                               "wait 1s\ncrash n1\nclock n1 -5s\n", "clock offset -3s\nwait 1s\n"}) {
         const std::vector<std::uint64_t> times = readings_in(steps + restart + "wait 300ms\n");
         EXPECT_GT(times.size(), 3U) << steps;
-        EXPECT_TRUE(std::is_sorted(times.begin(), times.end())) << steps;
+        EXPECT_TRUE(std::ranges::is_sorted(times)) << steps;
     }
 }
 
@@ -58,8 +58,7 @@ TEST(AnAdaptersClock, RunsWhileItsServerIsDown) {
 
 TEST(AnAdaptersClock, RepeatsNoReadingIfItsAdapterNeedsThat) {
     const auto has_repeat = [](const std::vector<std::uint64_t>& times) {
-        return std::adjacent_find(times.begin(), times.end(), std::greater_equal<>()) !=
-               times.end();
+        return std::ranges::adjacent_find(times, std::greater_equal<>()) != times.end();
     };
     const std::string steps = restart + restart + "wait 300ms\n";
     EXPECT_TRUE(has_repeat(readings_in(steps)));
@@ -74,7 +73,7 @@ TEST(AnAdaptersClock, DoesNotFreezeIfItsAdapterNeedsDistinctTimes) {
         fit_to_guest(swarm, guest);
         int count = 0;
         for (std::uint64_t seed = 1; seed <= 600; ++seed)
-            if (print(random_scenario(seed, swarm)).find(" freezes") != std::string::npos) ++count;
+            if (print(random_scenario(seed, swarm)).contains(" freezes")) ++count;
         return count;
     };
     const std::uint64_t supports = all_changes | WW_SUPPORTS_READS | WW_SUPPORTS_SNAPSHOTS;
@@ -84,7 +83,7 @@ TEST(AnAdaptersClock, DoesNotFreezeIfItsAdapterNeedsDistinctTimes) {
     EXPECT_EQ(freezing_seeds(needy), 0);
     const Scenario frozen = scenario_of("clock n1 freezes for 1s\nwait 2s\n");
     EXPECT_EQ(plain.obstacle(frozen), "");
-    EXPECT_NE(needy.obstacle(frozen).find("distinct readings"), std::string::npos);
+    EXPECT_TRUE(needy.obstacle(frozen).contains("distinct readings"));
 }
 
 }  // namespace

@@ -31,10 +31,10 @@ TEST(FileDamage, AServerMayRefuseToStart) {
     const RunResult result = ToyStore::run(
         restart_after("disk n1 loses end of \"log\" by 2") + "expect n1 is down\n", careful);
     EXPECT_EQ(result.verdict, Verdict::passed);
-    EXPECT_NE(exemption_lines(result.exemptions)
-                  .find("the halt of n1 with 'bad checksum' after 'log' lost its end, the bytes 1 "
-                        "to 2, because a server with corrupt files may refuse to run"),
-              std::string::npos);
+    EXPECT_TRUE(
+        exemption_lines(result.exemptions)
+            .contains("the halt of n1 with 'bad checksum' after 'log' lost its end, the bytes 1 "
+                      "to 2, because a server with corrupt files may refuse to run"));
 }
 
 TEST(FileDamage, AServerThatGoesOnAfterAFlippedBitIsBlamed) {
@@ -55,7 +55,7 @@ TEST(FileDamage, AStoreIsNotBlamedForALossThatItCannotDetect) {
         const std::string steps = restart_after(step) + restart_after("");
         const RunResult result = ToyStore::run(steps, {.tick = append_and_acknowledge});
         EXPECT_EQ(result.verdict, Verdict::passed) << step;
-        EXPECT_NE(exemption_lines(result.exemptions).find(words), std::string::npos) << step;
+        EXPECT_TRUE(exemption_lines(result.exemptions).contains(words)) << step;
     }
 }
 
@@ -71,7 +71,7 @@ TEST(FileDamage, AnUndetectableLossExcusesNoLaterOne) {
     const RunResult result = ToyStore::run(steps, {forget_at_third_start, &ToyStore::append});
     ASSERT_FALSE(result.findings.empty());
     EXPECT_EQ(result.findings[0].id, "storage.lost_term");
-    EXPECT_EQ(result.findings[0].sentence.find("wiped"), std::string::npos);
+    EXPECT_FALSE(result.findings[0].sentence.contains("wiped"));
 }
 
 TEST(FileDamage, AStoreCanDetectAGapAMissingTermAndHalfARecord) {
@@ -102,11 +102,9 @@ TEST(FileDamage, ALossNamesWhatHappenedWhileTheStoreOpened) {
         };
         return ToyStore::run(restart_after(""), {start, &ToyStore::append}).findings.at(0).sentence;
     };
-    EXPECT_NE(sentence_after(WW_RESIZE, 0).find(", and it had emptied 'log' while"),
-              std::string::npos);
-    EXPECT_NE(
-        sentence_after(WW_READ_FILE, WW_READ_FAILS_ONCE).find(", and a read of 'log' had failed"),
-        std::string::npos);
+    EXPECT_TRUE(sentence_after(WW_RESIZE, 0).contains(", and it had emptied 'log' while"));
+    EXPECT_TRUE(sentence_after(WW_READ_FILE, WW_READ_FAILS_ONCE)
+                    .contains(", and a read of 'log' had failed"));
 }
 
 TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
@@ -116,13 +114,11 @@ TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
     };
     EXPECT_TRUE(complaint(restart_after("disk n1 loses file \"*.wal\""))
                     .ends_with("n1 had no such file; its files are 'log'"));
-    EXPECT_NE(complaint(restart_after("disk n1 rots log in \"*.wal\""))
-                  .find("n1 had no such file among the checked ones, 'log'"),
-              std::string::npos);
+    EXPECT_TRUE(complaint(restart_after("disk n1 rots log in \"*.wal\""))
+                    .contains("n1 had no such file among the checked ones, 'log'"));
     EXPECT_TRUE(complaint("wait 350ms\ndisk n1 rots log\n").ends_with("add 'crash' and 'restart'"));
     EXPECT_TRUE(complaint(restart_after("disk n1 rots meta")).ends_with("files of that kind"));
-    EXPECT_NE(complaint("wait 150ms\ndisk n1 rots log\ncrash n1\n").find("had no bytes in"),
-              std::string::npos);
+    EXPECT_TRUE(complaint("wait 150ms\ndisk n1 rots log\ncrash n1\n").contains("had no bytes in"));
 }
 
 TEST(FileDamage, AStoreMayReplaceItsSnapshotByItsLog) {
@@ -161,9 +157,8 @@ TEST(FileDamage, AFaultOfSomeFilesReachesTheAdapterAndTheTrace) {
     options.trace = &trace;
     ToyStore::run(step + " just in case\nwait 1ms\nstop n1 just in case\n", script, options);
     EXPECT_EQ(announced, "a \"b\"* 20008 0");
-    const auto fault =
-        std::find_if(trace.records.begin(), trace.records.end(),
-                     [](const auto& event) { return event.kind == sim::Kind::fault_on; });
+    const auto fault = std::ranges::find_if(
+        trace.records, [](const auto& event) { return event.kind == sim::Kind::fault_on; });
     EXPECT_EQ(sim::fault_as_step(trace, fault->seq), step);
 }
 
@@ -189,8 +184,7 @@ class RottingGuest : public ::testing::Test {
 };
 
 TEST_F(RottingGuest, NeedsItsOptionForRotAndADeclarationForErrorsOfOneFile) {
-    EXPECT_NE(obstacle("disk n1 rots log\n").find("unless you set its option 'rot'"),
-              std::string::npos);
+    EXPECT_TRUE(obstacle("disk n1 rots log\n").contains("unless you set its option 'rot'"));
     EXPECT_EQ(obstacle("option rot on\ndisk n1 rots log\n"), "");
     EXPECT_EQ(obstacle("disk n1 loses file \"*\"\n"), "");
     EXPECT_TRUE(obstacle("disk n1 fails sync in \"*\"\n").starts_with("line 1, "));
@@ -204,7 +198,7 @@ TEST_F(RottingGuest, GetsRotFromTheSwarmOnlyWithThatOption) {
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
         const Scenario scenario = random_scenario(seed, swarm);
         const std::string text = print(scenario);
-        const auto has = [&](const char* words) { return text.find(words) != std::string::npos; };
+        const auto has = [&](const char* words) { return text.contains(words); };
         EXPECT_TRUE(scenario.setup.options.contains("rot") || !has(" rots ")) << seed;
         EXPECT_FALSE(has(" loses ") || has(" in \"")) << seed;
         logs += has("rots log") ? 1 : 0;
@@ -217,7 +211,7 @@ TEST_F(RottingGuest, GetsRotFromTheSwarmOnlyWithThatOption) {
 TEST(FileDamage, ItsStepsKeepLosesFreeAndRefuseABadPattern) {
     const std::string text = print(scenario_of(
         "let loses = n1\nlet file = n2\ncrash loses file\ndisk loses loses file \"\\t#\"\n"));
-    EXPECT_NE(text.find(R"(loses loses file "\t#")"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains(R"(loses loses file "\t#")")) << text;
     for (const std::string& pattern :
          std::vector<std::string>{"log", "\"\"", "\"/log\"", "\"a\\x00\"", "\"log\" by 0",
                                   '"' + std::string(120, 'x') + '"'})

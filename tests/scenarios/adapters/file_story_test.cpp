@@ -105,7 +105,7 @@ TEST_F(FileStoryTest, KeepsAnEarlyErrorAndMarksTheGap) {
     end(call(sync, "log"), sim::Kind::file_error);
     for (int i = 0; i < 100; ++i) call(create, std::to_string(i));
     EXPECT_TRUE(rows().starts_with("called fsync on 'log'|failed\n"));
-    EXPECT_NE(rows().find("created '2'|\n... created '96'"), std::string::npos);
+    EXPECT_TRUE(rows().contains("created '2'|\n... created '96'"));
 }
 
 TEST_F(FileStoryTest, AFailedAppendIsNeitherATruncationNorAPromise) {
@@ -206,7 +206,7 @@ TEST_F(FileStoryTest, SurvivesOddNamesAndADamagedTrace) {
     const std::string words = lose(change, sim::PowerLossEffect{200}) + shown(change);
     add({.kind = sim::Kind::file_lost, .a = 999});
     EXPECT_TRUE(words.starts_with("'{a}"));
-    EXPECT_EQ((words + rows()).find('\x1b'), std::string::npos);
+    EXPECT_FALSE((words + rows()).contains('\x1b'));
 }
 
 }  // namespace

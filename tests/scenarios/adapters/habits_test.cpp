@@ -165,7 +165,7 @@ struct Changes {
         }
     }
 
-    bool names(const char* id) const { return exemptions.find(id) != std::string::npos; }
+    bool names(const char* id) const { return exemptions.contains(id); }
 
     bool reuses = false;
     bool demotes = false;

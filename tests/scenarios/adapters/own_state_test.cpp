@@ -357,7 +357,7 @@ TEST(HiddenLog, RunsAllOfItsSwarmButNoStepThatLooksInside) {
         all += print(drawn);
     }
     for (const char* words : {"compact on", "watch on", "after answer"})
-        EXPECT_NE(all.find(words), std::string::npos) << words;
+        EXPECT_TRUE(all.contains(words)) << words;
 }
 
 }  // namespace

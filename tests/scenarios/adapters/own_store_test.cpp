@@ -17,7 +17,7 @@ std::string toy_findings(const std::string& steps, ToyStore::Script script) {
 }
 
 bool has_exemption(const RunResult& result, const std::string& id) {
-    return exempt(result).find(id + " ") != std::string::npos;
+    return exempt(result).contains(id + " ");
 }
 
 // Syncs only its first entry.
@@ -116,7 +116,7 @@ TEST(OwnStore, MayTakeBackAFailedEntryOnlyIfNobodyHasHeardOfIt) {
         return ids_in(result.findings) + ids_in(result.advice);
     };
     EXPECT_EQ(fails(1), "");
-    EXPECT_NE(fails(2).find("persisted_before_sent"), std::string::npos);
+    EXPECT_TRUE(fails(2).contains("persisted_before_sent"));
 }
 
 TEST(OwnStore, MustReadWhatItHasPromised) {
@@ -190,7 +190,7 @@ TEST(OwnStore, GetsOnlyAdviceForWhatOnlyPosixLoses) {
     const std::string steps = std::string("disk posix on\n") + toy_power_loss;
     const RunResult result = ToyStore::run(steps, {.tick = &ToyStore::append});
     EXPECT_EQ(ids_in(result.findings), "");
-    EXPECT_NE(ids_in(result.advice).find("storage.lost_term"), std::string::npos);
+    EXPECT_TRUE(ids_in(result.advice).contains("storage.lost_term"));
     EXPECT_TRUE(has_exemption(result, rest_of_run));
     const auto syncs_its_folder = [](ToyStore& store) {
         append_lazily(store);

@@ -80,7 +80,7 @@ TEST(Requirements, AHiddenLogGetsNoNewMachineWithAnOldId) {
     const Scenario hidden =
         scenario_of("nodes 3\nelect n1\nwipe n2\nremove n2\nlet back = n2\nadd back\nwait 3s\n");
     const auto is_refused = [&] {
-        return exempt(run_as(raft, hidden)).find("needs.replacement") != std::string::npos;
+        return exempt(run_as(raft, hidden)).contains("needs.replacement");
     };
     EXPECT_TRUE(runs(raft, replaces));
     EXPECT_FALSE(is_refused());
@@ -197,7 +197,7 @@ TEST(AFaultThatNeedsFiles, NamesTheOptionThatGivesThem) {
     raft.option_count = 1;
     raft.files_option = "store";
     const std::string reason = GuestRaft(raft).obstacle(scenario_of("disk n1 fails read\n"));
-    EXPECT_NE(reason.find("unless you set its option 'store'"), std::string::npos) << reason;
+    EXPECT_TRUE(reason.contains("unless you set its option 'store'")) << reason;
 }
 
 TEST(OurRaft, LeavesOutAStepThatIsJustWithFiles) {

@@ -65,9 +65,7 @@ class Story {
         wait(milliseconds(120));
         add(TraceKind::leased, 3);
         const auto all = all_budgets();
-        const auto row = std::find_if(all.begin(), all.end(), [&](const Budget& candidate) {
-            return candidate.name == budget;
-        });
+        const auto row = std::ranges::find(all, budget, &Budget::name);
         return meter.counts().at(static_cast<std::size_t>(row - all.begin())).cost;
     }
     std::uint64_t bad(std::string_view budget) { return cost(budget).needless; }
@@ -207,7 +205,7 @@ TEST(Designs, FollowersThatPullAreNamedAsNotChecked) {
     EXPECT_EQ(run.cost("unanswered_appends").all, 0U);
     EXPECT_EQ(run.bad("silent_leaders"), 1U);
     ASSERT_EQ(run.meter.exemptions().size(), 1U);
-    EXPECT_NE(run.meter.exemptions().front().what.find("unanswered_appends"), std::string::npos);
+    EXPECT_TRUE(run.meter.exemptions().front().what.contains("unanswered_appends"));
 }
 
 TEST(Designs, ALimitOfBytesIsNamedAsNotChecked) {

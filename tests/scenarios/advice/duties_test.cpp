@@ -37,8 +37,7 @@ Count count_of(const Neglect& neglect, std::set<Feature> lacking = {}) {
         parse("nodes 3\nclients 5\nliveness off\n" + neglect.scenario + "wait 1s\n", "test")
             .value();
     const auto all = all_budgets();
-    const auto row = std::find_if(
-        all.begin(), all.end(), [&](const Budget& budget) { return budget.name == neglect.duty; });
+    const auto row = std::ranges::find(all, neglect.duty, &Budget::name);
     return counts_of(scenario, neglect, std::move(lacking))
         .at(static_cast<std::size_t>(row - all.begin()));
 }

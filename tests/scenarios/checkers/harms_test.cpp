@@ -85,13 +85,13 @@ wait       1s
 
 bool tells(const Story& story, const std::vector<Finding>& found) {
     const auto has = [&found](Check check, Gravity gravity) {
-        return std::any_of(found.begin(), found.end(), [&](const Finding& finding) {
+        return std::ranges::any_of(found, [&](const Finding& finding) {
             return finding.name == name_of(check) && finding.gravity == gravity;
         });
     };
-    return has(story.harm, Gravity::harm) &&
-           std::all_of(story.rules.begin(), story.rules.end(),
-                       [&has](Check rule) { return has(rule, Gravity::hazard); });
+    return has(story.harm, Gravity::harm) && std::ranges::all_of(story.rules, [&has](Check rule) {
+               return has(rule, Gravity::hazard);
+           });
 }
 
 TEST(Hazards, LeadToTheirHarm) {
@@ -123,8 +123,7 @@ TEST(Hazards, OfARaisedTermDeposesAHealthyLeader) {
     EXPECT_EQ(play(steps).verdict, Verdict::passed);
     const RunResult result = play("mutation pre_vote_raises_term\n" + steps);
     const auto has = [&result](std::string_view name) {
-        return std::any_of(result.findings.begin(), result.findings.end(),
-                           [name](const Finding& finding) { return finding.name == name; });
+        return std::ranges::contains(result.findings, name, &Finding::name);
     };
     EXPECT_TRUE(has("pre_vote_first"));
     EXPECT_TRUE(has("always"));

@@ -46,9 +46,7 @@ Search search_for(const std::string& check, const std::string& bug) {
     };
     for (; options.seed <= scenario.setup.must->seeds && !search.is_violated; ++options.seed) {
         const std::vector<Finding> found = run(scenario, options).findings;
-        search.is_violated = std::any_of(found.begin(), found.end(), [&](const Finding& finding) {
-            return finding.name == check;
-        });
+        search.is_violated = std::ranges::contains(found, check, &Finding::name);
     }
     return search;
 }

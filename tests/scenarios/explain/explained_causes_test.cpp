@@ -122,11 +122,9 @@ TEST(ExplainedCause, IsNotCalledHarmlessIfSomethingGraverFollows) {
     std::size_t both = 0;
     for (const ExplainedRun& run : all_runs()) {
         const auto& all = run.trace.findings;
-        if (std::all_of(all.begin(), all.end(),
-                        [](const auto& f) { return f.gravity == "advice"; }))
-            continue;
-        if (run.text().find("harmless") != std::string::npos) ++both;
-        EXPECT_EQ(run.explanation.decision.find("harmless"), std::string::npos) << run.name;
+        if (std::ranges::all_of(all, [](const auto& f) { return f.gravity == "advice"; })) continue;
+        if (run.text().contains("harmless")) ++both;
+        EXPECT_FALSE(run.explanation.decision.contains("harmless")) << run.name;
     }
     EXPECT_GE(both, 1U);
 }

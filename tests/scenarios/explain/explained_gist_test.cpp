@@ -79,9 +79,8 @@ TEST(Evidence, HasTheCauseAmongAFewEventsInTheirOrder) {
         const std::vector<sim::Seq>& evidence = run.explanation.evidence;
         if (run.explanation.gist.empty()) continue;
         EXPECT_LE(evidence.size(), 6U) << run.name;
-        EXPECT_TRUE(std::is_sorted(evidence.begin(), evidence.end())) << run.name;
-        EXPECT_EQ(std::count(evidence.begin(), evidence.end(), run.explanation.cause), 1)
-            << run.name;
+        EXPECT_TRUE(std::ranges::is_sorted(evidence)) << run.name;
+        EXPECT_EQ(std::ranges::count(evidence, run.explanation.cause), 1) << run.name;
     }
 }
 

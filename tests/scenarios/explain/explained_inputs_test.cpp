@@ -236,8 +236,7 @@ TEST(MissedAnswer, ALateAnswerIsNoRefusalAndHasItsFault) {
     EXPECT_PRED_FORMAT2(IsSubstring, "the response didn't arrive in time, because of \"delay",
                         text);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "refused", text);
-    EXPECT_EQ(std::count(text.begin(), text.end(), '('), std::count(text.begin(), text.end(), ')'))
-        << text;
+    EXPECT_EQ(std::ranges::count(text, '('), std::ranges::count(text, ')')) << text;
 }
 
 TEST(MissedAnswer, AWriteThatIsNeverCommittedIsNoRefusal) {

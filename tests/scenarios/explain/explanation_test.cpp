@@ -31,7 +31,7 @@ std::vector<NodeId> servers_in(const std::string& list) {
 
 bool has_voted(const Trace& trace, NodeId voter, NodeId candidate, std::uint64_t term,
                sim::Seq before) {
-    return std::any_of(trace.records.begin(), trace.records.end(), [&](const Record& each) {
+    return std::ranges::any_of(trace.records, [&](const Record& each) {
         const bool is_own = voter == candidate;
         const auto kind = static_cast<sim::Kind>(is_own ? TraceKind::voted : TraceKind::vote_sent);
         return each.kind == kind && each.seq < before && each.node == voter &&
@@ -216,7 +216,7 @@ TEST(ExplanationsOfBugs, NameTheActionThatViolatedARule) {
 TEST(ExplanationsOfBugs, FollowOneEntry) {
     EXPECT_EQ(statements_like(run_of("single_node_commit_before_persist"), "also lacked").size(),
               1U);
-    EXPECT_EQ(run_of("apply_before_commit").text().find("entry 71 (term 1)"), std::string::npos);
+    EXPECT_FALSE(run_of("apply_before_commit").text().contains("entry 71 (term 1)"));
 }
 
 // A put that is executed again restores an overwritten value, which explains the wrong answer.
@@ -266,10 +266,9 @@ TEST(ExplanationsOfBugs, DoNotCallAnEntryLostThatMayBeOnTheDiskOfAStoppedServer)
         return explained(scenario_of(start + crash + "\nrestart n1\nwait 1s\n"), 1).text();
     };
     const std::string kept = text_after("crash n2 keeping");
-    EXPECT_NE(kept.find("n2 had not synced entry 2 (term 1), and never"), std::string::npos)
-        << kept;
-    EXPECT_EQ(kept.find("no server had"), std::string::npos) << kept;
-    EXPECT_NE(text_after("crash n2 losing").find("n2 lost entry 2"), std::string::npos);
+    EXPECT_TRUE(kept.contains("n2 had not synced entry 2 (term 1), and never")) << kept;
+    EXPECT_FALSE(kept.contains("no server had")) << kept;
+    EXPECT_TRUE(text_after("crash n2 losing").contains("n2 lost entry 2"));
 }
 
 // The other votes were in flight, so the recount of votes found a majority.

@@ -8,7 +8,7 @@ namespace {
 void expect_failure(const std::string& text, const std::string& part) {
     const RunResult result = play(text);
     EXPECT_NE(result.verdict, Verdict::passed) << text;
-    EXPECT_NE(complaint(result).find(part), std::string::npos) << text << complaint(result);
+    EXPECT_TRUE(complaint(result).contains(part)) << text << complaint(result);
 }
 
 const std::string start =

@@ -112,13 +112,12 @@ TEST(Explanation, LeavesOutAndReportsStepsThatTheTraceRefutes) {
     std::vector<Step> steps = run.steps();
     for (Step& step : steps)
         if (Statement& first = step.statements.front();
-            first.text.find("became leader of term") != std::string::npos &&
-            first.topic == Topic::action)
+            first.text.contains("became leader of term") && first.topic == Topic::action)
             first.cite(some(does(node(5), TraceKind::snapshot_loaded), 0, first.seq));
     const std::size_t all = steps.size();
     const Explanation explanation = checked(steps, run.trace);
     ASSERT_EQ(explanation.refuted.size(), 2U);
-    EXPECT_NE(explanation.refuted.front().find("became leader"), std::string::npos);
+    EXPECT_TRUE(explanation.refuted.front().contains("became leader"));
     EXPECT_EQ(explanation.sentences.size(), all - 2);
 }
 

@@ -13,7 +13,7 @@ namespace whitewater::scenarios::world_words_test {
 namespace {
 
 void expect_complaint_with(const RunResult& result, const std::string& words) {
-    EXPECT_NE(complaint(result).find(words), std::string::npos) << complaint(result);
+    EXPECT_TRUE(complaint(result).contains(words)) << complaint(result);
 }
 
 TEST(NetworkRates, FireOnlyIfTheyHadAnEffect) {
@@ -53,7 +53,7 @@ TEST(OwnElection, NamesAServerThatExists) {
           {"raft own-election n1 0s..2s", "longer than 0s"}}) {
         const Result<Scenario> scenario = parse(line + std::string("\nwait 1s\n"), "test");
         ASSERT_FALSE(scenario) << line;
-        EXPECT_NE(scenario.errors().front().message.find(error), std::string::npos) << line;
+        EXPECT_TRUE(scenario.errors().front().message.contains(error)) << line;
     }
 }
 

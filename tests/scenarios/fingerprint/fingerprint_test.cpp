@@ -36,7 +36,7 @@ std::vector<std::filesystem::path> library() {
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(source_dir / "scenarios/library"))
         if (entry.path().extension() == ".scenario") files.push_back(entry.path());
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     return files;
 }
 
@@ -48,7 +48,7 @@ std::vector<std::string> fingerprints() {
         const std::string name =
             std::filesystem::relative(file, source_dir / "scenarios/library").generic_string();
         const Result<Scenario> scenario = parse(testing::read_file(file), name);
-        EXPECT_TRUE(scenario.is_ok()) << name;
+        EXPECT_TRUE(scenario.has_value()) << name;
         if (!scenario || !missing_features(scenario.value()).empty()) continue;
         for (const std::uint64_t seed : seeds()) {
             RunOptions options;
@@ -72,7 +72,7 @@ TEST(Fingerprint, IsGoldenForEveryScenarioOfTheLibrary) {
     std::istringstream lines(testing::read_file(golden_file));
     for (std::string line; std::getline(lines, line);) {
         if (bugs::names().empty() && line.starts_with("bug")) continue;
-        if (seeds().size() > 1 || line.find(" 1 ") != std::string::npos) golden.push_back(line);
+        if (seeds().size() > 1 || line.contains(" 1 ")) golden.push_back(line);
     }
     EXPECT_EQ(found, golden) << "set WHITEWATER_REWRITE=1 if the behavior was meant to change";
 }

@@ -33,7 +33,7 @@ TEST(Futures, BreakTheSameRuleAtTheSameTime) {
         for (std::uint64_t i = 0; i < 20; ++i) {
             const Scenario future = continuation_of(*past, Draws(Key(i)), {});
             const std::vector<Finding> all = run_here(future, {}).findings;
-            EXPECT_TRUE(std::any_of(all.begin(), all.end(), [&](const Finding& finding) {
+            EXPECT_TRUE(std::ranges::any_of(all, [&](const Finding& finding) {
                 return finding.at == hazard.at && finding.sentence == hazard.sentence;
             })) << print(future);
         }

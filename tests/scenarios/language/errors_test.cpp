@@ -39,12 +39,12 @@ struct Mistake {
 // Checks the message "LINE:COLUMN: TEXT".
 void expect_message(const std::string& message, std::string_view place, std::string_view part) {
     EXPECT_TRUE(message.starts_with(fmt::format("{}: ", place))) << message;
-    EXPECT_NE(message.find(part), std::string::npos) << message << "\nlacks: " << part;
+    EXPECT_TRUE(message.contains(part)) << message << "\nlacks: " << part;
 }
 
 // Each line of the table must cause exactly one error if it follows `before`.
 void expect_mistakes(const std::string& before, const std::vector<Mistake>& table) {
-    const auto line = std::count(before.begin(), before.end(), '\n') + 1;
+    const auto line = std::ranges::count(before, '\n') + 1;
     for (const Mistake& mistake : table) {
         const auto found = messages(before + std::string(mistake.line) + "\n");
         ASSERT_EQ(found.size(), 1u) << mistake.line;
@@ -88,9 +88,9 @@ TEST(Errors, AtMostTwentyAreShownAndTheOthersAreCounted) {
     EXPECT_EQ(messages(text).size(), 20u);
     text += "krash n1\n";
     ASSERT_EQ(messages(text).size(), 21u);
-    EXPECT_NE(messages(text).back().find("1 more mistake"), std::string::npos);
+    EXPECT_TRUE(messages(text).back().contains("1 more mistake"));
     for (int i = 0; i < 6; ++i) text += "krash n1\n";
-    EXPECT_NE(messages(text).back().find("7 more mistakes"), std::string::npos);
+    EXPECT_TRUE(messages(text).back().contains("7 more mistakes"));
 }
 
 TEST(Errors, OnlyAFaultCanBeAPrecaution) {
@@ -344,8 +344,8 @@ TEST(Errors, AFileThatIsNotTextHasOneError) {
                                  std::string_view part) {
         const std::string error = complaints(file);
         EXPECT_TRUE(error.starts_with(fmt::format("test.scenario{}: ", place))) << error;
-        EXPECT_NE(error.find(part), std::string::npos) << error;
-        EXPECT_EQ(std::count(error.begin(), error.end(), '\n'), 1) << error;
+        EXPECT_TRUE(error.contains(part)) << error;
+        EXPECT_EQ(std::ranges::count(error, '\n'), 1) << error;
     };
     expect_error("", "", "empty");
     expect_error("\n \r\n\t\n", "", "empty");
@@ -364,8 +364,8 @@ TEST(Errors, NameAControlCharacterInAWord) {
 
 TEST(Errors, ContainNoControlCharactersAndAreShort) {
     const std::string escape = complaints("wait \x1B[2J\n");
-    EXPECT_EQ(escape.find('\x1B'), std::string::npos) << escape;
-    EXPECT_EQ(complaints("crash \"\\x1B[2J\"\n").find('\x1B'), std::string::npos);
+    EXPECT_FALSE(escape.contains('\x1B')) << escape;
+    EXPECT_FALSE(complaints("crash \"\\x1B[2J\"\n").contains('\x1B'));
     EXPECT_LT(complaints("wait " + std::string(500'000, 'x') + "\n").size(), 1000u);
 }
 

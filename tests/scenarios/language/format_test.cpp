@@ -97,7 +97,7 @@ TEST(Format, AlignsClausesOnlyUpToALimit) {
     for (int i = 0; i < 1'000; ++i) long_clause += " n1";
     const std::string text =
         formatted("chaos for 1s\n" + long_clause + " every 1s\n    crash n1 every 1s for 1s\n");
-    EXPECT_NE(text.find("\n    crash      n1   every 1s   for 1s\n"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("\n    crash      n1   every 1s   for 1s\n")) << text;
 }
 
 TEST(Format, QuotesValuesOnlyWhereNecessary) {
@@ -183,7 +183,7 @@ TEST(Library, IsInCanonicalForm) {
     EXPECT_FALSE(files.empty());
     for (const std::string& file : files) {
         const auto result = parse(testing::read_file(file), file);
-        ASSERT_TRUE(result.is_ok()) << to_text(result.errors()[0]);
+        ASSERT_TRUE(result.has_value()) << to_text(result.errors()[0]);
         EXPECT_EQ(print(result.value()), testing::read_file(file)) << file;
     }
 }

@@ -33,8 +33,8 @@ std::string message_about(const std::string& line) {
 TEST(Hints, TheParsersGuessStaysOnlyIfTheCorrectionAgrees) {
     EXPECT_EQ(message_about("corrupt n2 log"), "unknown statement 'corrupt'");
     EXPECT_EQ(message_about("crsh n2"), "unknown statement 'crsh'; did you mean 'crash'?");
-    EXPECT_NE(message_about("drop append entries reply from n1 to n2").find("'append'; known: "),
-              std::string::npos);
+    EXPECT_TRUE(
+        message_about("drop append entries reply from n1 to n2").contains("'append'; known: "));
 }
 
 TEST(Hints, ACorrectionNeverDropsANegation) {

@@ -19,14 +19,13 @@ void check_any_text(const std::string& text) {
     if (result) {
         const std::string printed = print(result.value());
         const auto again = parse(printed, "any");
-        RC_ASSERT(again.is_ok());
+        RC_ASSERT(again.has_value());
         RC_ASSERT(again.value() == result.value());
         RC_ASSERT(print(again.value()) == printed);
         return;
     }
     RC_ASSERT(result.errors().size() <= 21u);
-    const auto lines =
-        1 + std::count(text.begin(), text.end(), '\n') + std::count(text.begin(), text.end(), '\r');
+    const auto lines = 1 + std::ranges::count(text, '\n') + std::ranges::count(text, '\r');
     int line_before = 0;
     for (const Diagnostic& diagnostic : result.errors()) {
         RC_ASSERT(!diagnostic.message.empty());
@@ -53,7 +52,7 @@ TEST(Language, FormattingTwiceChangesNothingAndKeepsEveryComment) {
         const Scenario scenario = *any_scenario();
         const std::string text = print(scenario);
         const auto again = parse(text, "generated");
-        RC_ASSERT(again.is_ok());
+        RC_ASSERT(again.has_value());
         RC_ASSERT(print(again.value()) == text);
         for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
             RC_ASSERT(again.value().steps[i].layout.beside == scenario.steps[i].layout.beside);
@@ -126,7 +125,7 @@ TEST(Language, HugeFilesAreParsedQuickly) {
     for (int i = 0; names.size() < 100'000; ++i) names += fmt::format("let a{} = n1\n", i);
     for (int i = 0; names.size() < 200'000; ++i) names += fmt::format("crash b{}\n", i);
     EXPECT_EQ(messages(names).size(), 21u);
-    EXPECT_NE(messages(names).back().find("at least 100 more"), std::string::npos);
+    EXPECT_TRUE(messages(names).back().contains("at least 100 more"));
     std::string wide = "crash";
     while (wide.size() < 1'000'000) wide += " n1";
     EXPECT_EQ(complaints(wide), "");

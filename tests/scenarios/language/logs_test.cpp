@@ -45,7 +45,7 @@ void expect_error(std::string_view setup, std::string_view place, std::string_vi
     const std::vector<std::string> found = messages(std::string(setup) + "\nheal\n");
     ASSERT_EQ(found.size(), 1U) << setup;
     EXPECT_TRUE(found[0].starts_with(fmt::format("{}: ", place))) << found[0];
-    EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
+    EXPECT_TRUE(found[0].contains(part)) << found[0];
 }
 
 TEST(Logs, MistakesAreShownWhereTheyAre) {

@@ -15,7 +15,7 @@ void expect_only_error(const std::string& text, std::string_view place, std::str
     const auto found = messages(text);
     ASSERT_EQ(found.size(), 1U) << text;
     EXPECT_TRUE(found[0].starts_with(place)) << found[0];
-    EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
+    EXPECT_TRUE(found[0].contains(part)) << found[0];
 }
 
 void expect_no_warning(const std::string& text) {
@@ -146,10 +146,8 @@ TEST(Saving, OtherEncodingsAreRefusedAtTheirFirstByte) {
 }
 
 TEST(Saving, WhiteSpaceHasLimitsToo) {
-    EXPECT_NE(complaints("heal" + std::string(max_scenario_bytes, ' ')).find("16 MiB"),
-              std::string::npos);
-    EXPECT_NE(complaints("heal" + std::string(1'100'000, '\n')).find("1048576 lines"),
-              std::string::npos);
+    EXPECT_TRUE(complaints("heal" + std::string(max_scenario_bytes, ' ')).contains("16 MiB"));
+    EXPECT_TRUE(complaints("heal" + std::string(1'100'000, '\n')).contains("1048576 lines"));
 }
 
 // The words that the first release reserved. Never add one.
@@ -180,7 +178,7 @@ TEST(OldFiles, NoWordWasReservedSinceTheFirstRelease) {
 TEST(OldFiles, EveryLaterWordCanBeANameEverywhere) {
     std::vector<std::string_view> words = {"just", "terms", "in", "case",    "now",
                                            "one",  "times", "s",  "nothing", "operations"};
-    words.insert(words.end(), step_words().begin(), step_words().end());
+    words.append_range(step_words());
     for (const std::string_view word : words_for<Feature>()) words.push_back(word);
     for (const SettingRow& row : setting_rows())
         words.insert(words.end(), {row.statement(), row.part()});
@@ -209,7 +207,7 @@ TEST(OldFiles, WhatTheFirstReleaseAcceptedIsAtMostDoubtful) {
     expect_warning("c1 put x 1 -> ok\nexpect store of leader lacks y\n", "2:30", "the key 'y'");
     expect_warning("wait 2s  # \x1B[2J\n", "1:8", "a control character");
     expect_warning("c1 put x a\xE2\x80\xAE\n", "1:11", "a control character (U+202E)");
-    EXPECT_NE(print(parsed("wait 2s  # \x1B[2J\n")).find("# \\x1b[2J\n"), std::string::npos);
+    EXPECT_TRUE(print(parsed("wait 2s  # \x1B[2J\n")).contains("# \\x1b[2J\n"));
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ void expect_hints(const std::vector<Hint>& table) {
         const auto found = messages(before + std::string(hint.line) + "\n");
         ASSERT_EQ(found.size(), 1u) << hint.line;
         EXPECT_TRUE(found[0].starts_with("4:")) << found[0];
-        EXPECT_NE(found[0].find(hint.part), std::string::npos) << found[0] << "\n" << hint.part;
+        EXPECT_TRUE(found[0].contains(hint.part)) << found[0] << "\n" << hint.part;
     }
 }
 
@@ -92,9 +92,9 @@ TEST(Hints, CorrectTheSetup) {
     const auto hint = [](std::string_view line) {
         return messages(std::string(line) + "\nheal\n");
     };
-    EXPECT_NE(hint("servers 3").at(0).find("did you mean 'nodes'?"), std::string::npos);
-    EXPECT_NE(hint("client 3").at(0).find("'clients'"), std::string::npos);
-    EXPECT_NE(hint("latency 5ms").at(0).find("did you mean 'network latency'?"), std::string::npos);
+    EXPECT_TRUE(hint("servers 3").at(0).contains("did you mean 'nodes'?"));
+    EXPECT_TRUE(hint("client 3").at(0).contains("'clients'"));
+    EXPECT_TRUE(hint("latency 5ms").at(0).contains("did you mean 'network latency'?"));
 }
 
 TEST(Hints, OfferOnlyWordsThatFitThePlace) {

@@ -48,7 +48,7 @@ void expect_warning(std::string_view text, std::string_view place, std::string_v
     const auto found = warnings(text);
     ASSERT_EQ(found.size(), 1u) << text << (found.empty() ? "" : found.back());
     EXPECT_TRUE(found[0].starts_with(fmt::format("{}: warning: ", place))) << found[0];
-    EXPECT_NE(found[0].find(part), std::string::npos) << found[0];
+    EXPECT_TRUE(found[0].contains(part)) << found[0];
 }
 
 std::vector<std::string> files_below(const std::string& folder, std::string_view ending) {
@@ -56,7 +56,7 @@ std::vector<std::string> files_below(const std::string& folder, std::string_view
     for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
         if (entry.path().string().ends_with(ending)) files.push_back(entry.path().string());
     }
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     return files;
 }
 

@@ -47,7 +47,7 @@ TEST(Reference, EveryExampleIsACanonicalScenario) {
     EXPECT_GE(examples().size(), 5U);
     for (const Example& example : examples()) {
         const auto result = parse(example.text, "example");
-        ASSERT_TRUE(result.is_ok())
+        ASSERT_TRUE(result.has_value())
             << "language.md:" << example.line << ": " << to_text(result.errors()[0]);
         EXPECT_EQ(print(result.value()), example.text) << "language.md:" << example.line;
     }
@@ -63,7 +63,7 @@ TEST(Reference, ShowsTheRealDefaults) {
         EXPECT_EQ(scenario.setup, scenarios::Setup{});
         std::set<Setting> written;
         for (const SetupLine& line : scenario.source.setup) {
-            written.insert(line.settings.begin(), line.settings.end());
+            written.insert_range(line.settings);
         }
         // A table shows the three snapshot settings. The others have no default.
         using enum Setting;
@@ -80,7 +80,7 @@ TEST(Reference, ExplainsEverySetting) {
     const std::size_t begin = reference().find("|Setting|Meaning|");
     const std::string table = reference().substr(begin, reference().find("\n\n", begin) - begin);
     for (const SettingRow& row : setting_rows())
-        EXPECT_NE(table.find(row.part()), std::string::npos) << row.words;
+        EXPECT_TRUE(table.contains(row.part())) << row.words;
 }
 
 TEST(Reference, ExplainsEveryCondition) {
@@ -89,13 +89,13 @@ TEST(Reference, ExplainsEveryCondition) {
     for (Condition::Test& kind : condition_kinds())
         for (const Syntax::Part& part : syntax_of(kind).parts)
             if (const auto* word = std::get_if<std::string_view>(&part)) {
-                EXPECT_NE(table.find(*word), std::string::npos) << *word;
+                EXPECT_TRUE(table.contains(*word)) << *word;
             }
 }
 
 TEST(Reference, NamesEveryProfile) {
     for (const std::string_view name : profile_names())
-        EXPECT_NE(reference().find(fmt::format("`chaos {} for", name)), std::string::npos) << name;
+        EXPECT_TRUE(reference().contains(fmt::format("`chaos {} for", name))) << name;
 }
 
 TEST(Reference, ExplainsEveryReservedWord) {
@@ -103,7 +103,7 @@ TEST(Reference, ExplainsEveryReservedWord) {
         if (word == "key" || word == "link" || word == "node") continue;  // the singulars
         // One sentence explains the replies to all messages between servers.
         if (word.ends_with("_reply")) word = word.substr(0, word.rfind('_'));
-        EXPECT_NE(reference().find(word), std::string::npos) << word;
+        EXPECT_TRUE(reference().contains(word)) << word;
     }
 }
 

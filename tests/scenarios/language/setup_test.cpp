@@ -62,7 +62,7 @@ TEST(Setup, EachValueOfTheSwarmIsValid) {
         std::istringstream values{std::string(row.uses.swarm.values)};
         for (std::string value; values >> value;) {
             const std::string line = std::string(row.words) + " " + value;
-            EXPECT_TRUE(parse(line + "\nheal\n", "").is_ok()) << line;
+            EXPECT_TRUE(parse(line + "\nheal\n", "").has_value()) << line;
         }
     }
 }

@@ -71,9 +71,9 @@ TEST(Lexer, MistakesInQuotesAreFound) {
 
 TEST(Lexer, CharactersThatLookLikeSpacesAreNamed) {
     const std::string space = lex_line("wait\xC2\xA0 5ms", 1).mistake;
-    EXPECT_NE(space.find("no-break space (U+00A0)"), std::string::npos) << space;
+    EXPECT_TRUE(space.contains("no-break space (U+00A0)")) << space;
     const std::string control = lex_line("wait\x01", 1).mistake;
-    EXPECT_NE(control.find("\\x01"), std::string::npos) << control;
+    EXPECT_TRUE(control.contains("\\x01")) << control;
 }
 
 TEST(Lexer, AHashStartsACommentUnlessADigitFollowsAWord) {
@@ -110,7 +110,7 @@ template <class T>
 void expect_refused(const Quantity<T>& quantity, std::string_view word, std::string_view part) {
     EXPECT_FALSE(quantity.value) << word;
     EXPECT_TRUE(quantity.problem.starts_with(fmt::format("'{}' ", word))) << quantity.problem;
-    EXPECT_NE(quantity.problem.find(part), std::string::npos) << quantity.problem;
+    EXPECT_TRUE(quantity.problem.contains(part)) << quantity.problem;
 }
 
 TEST(Quantity, AnInvalidDurationIsRefusedWithAReason) {

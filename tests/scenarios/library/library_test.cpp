@@ -78,7 +78,7 @@ TEST(Library, EveryFileKeepsItsMeaningWhenPrinted) {
         ++files;
         const Scenario scenario = scenario_of(testing::read_file(entry.path()));
         const Result<Scenario> again = parse(print(scenario), "printed");
-        ASSERT_TRUE(again.is_ok()) << entry.path();
+        ASSERT_TRUE(again.has_value()) << entry.path();
         EXPECT_EQ(again.value(), scenario) << entry.path();
     }
     EXPECT_GE(files, 12);
@@ -104,15 +104,15 @@ TEST(Library, EveryMutationHasAScenarioWithItsName) {
 TEST(Library, AnUnknownMutationOrPropertyIsRefused) {
     const auto unknown = missing_features(scenario_of("mutation no_such_thing\nwait 1s\n"));
     ASSERT_EQ(unknown.size(), 1U);
-    EXPECT_NE(unknown[0].message.find("'no_such_thing'"), std::string::npos);
+    EXPECT_TRUE(unknown[0].message.contains("'no_such_thing'"));
     const auto property = missing_features(
         scenario_of("mutation ack_before_fsync\nmust violate honesty within 10 seeds\nwait 1s\n"));
     ASSERT_EQ(property.size(), 1U);
-    EXPECT_NE(property[0].message.find("'honesty'"), std::string::npos);
+    EXPECT_TRUE(property[0].message.contains("'honesty'"));
     const auto alternative = missing_features(
         scenario_of("must violate durability or honesty within 10 seeds\nwait 1s\n"));
     ASSERT_EQ(alternative.size(), 1U);
-    EXPECT_NE(alternative[0].message.find("'honesty'"), std::string::npos);
+    EXPECT_TRUE(alternative[0].message.contains("'honesty'"));
     EXPECT_TRUE(
         missing_features(scenario_of("must violate durability or liveness within 9 seeds\nheal\n"))
             .empty());

@@ -61,7 +61,7 @@ TEST(Requests, ThatChangeNothingMakeTheRunVacuous) {
     for (const auto& [steps, reason] : cases) {
         const RunResult result = play(fmt::format("nodes 3\nspares 1\n{}\n", steps));
         EXPECT_EQ(result.verdict, Verdict::vacuous) << steps;
-        EXPECT_NE(complaint(result).find(reason), std::string::npos) << complaint(result);
+        EXPECT_TRUE(complaint(result).contains(reason)) << complaint(result);
     }
 }
 
@@ -161,7 +161,7 @@ TEST(Recovery, CutsATornRecord) {
     };
     const RunResult result = play(text, options);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_FALSE(std::is_sorted(sizes.begin(), sizes.end()));
+    EXPECT_FALSE(std::ranges::is_sorted(sizes));
 }
 
 }  // namespace

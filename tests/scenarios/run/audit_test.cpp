@@ -26,7 +26,7 @@ std::string first_finding(const RunResult& result) {
 
 // Runs servers that don't keep to their settings.
 template <class T>
-std::string finding_with(T raft::Settings::*setting, T value) {
+std::string finding_with(T raft::Settings::* setting, T value) {
     RunOptions options;
     options.consensus = [=](const raft::Settings& assumed) {
         raft::Settings real = assumed;
@@ -58,7 +58,7 @@ TEST(Audit, NoticesServersThatIgnoreASetting) {
 TEST(Audit, TellsTheMistakesOfOneRuleApart) {
     const RunResult result = run_with("mutation rotten_log_truncated\nraft audit on\n");
     ASSERT_FALSE(result.findings.empty());
-    EXPECT_NE(result.findings.front().signature.find(": a server would start"), std::string::npos);
+    EXPECT_TRUE(result.findings.front().signature.contains(": a server would start"));
 }
 
 TEST(Audit, NoticesABugOfRecoveryThatTheRunNeverTriggers) {
@@ -77,7 +77,7 @@ TEST(Audit, SaysWhatHappenedAndWhatItExpected) {
     EXPECT_EQ(finding.id, "audit_read_rounds.needless");
     for (const char* part :
          {"give up its lease", "it sent append_entries to", "Expected: a leader"})
-        EXPECT_NE(finding.sentence.find(part), std::string::npos) << finding.sentence;
+        EXPECT_TRUE(finding.sentence.contains(part)) << finding.sentence;
 }
 
 TEST(Audit, ComesAfterARealCheckThatTheRunBreaksLater) {

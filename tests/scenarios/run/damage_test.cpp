@@ -48,7 +48,7 @@ TEST(DiskErrors, KeepAServerDownUntilTheLivenessPhase) {
 TEST(DiskErrors, AreNamedWhenAStepFails) {
     const std::string said =
         complaint(play("disk n1 n2 full\ndisk n2 mends\nwipe n3\nexpect leader\n"));
-    EXPECT_NE(said.find("full' (line 1, since 0.000s) and 'wipe n3'"), std::string::npos) << said;
+    EXPECT_TRUE(said.contains("full' (line 1, since 0.000s) and 'wipe n3'")) << said;
 }
 
 TEST(SlowDisks, AreWaitedForInTheLivenessPhase) {
@@ -81,10 +81,9 @@ TEST(LostDisks, OfAMajorityMakeChecksVoid) {
     EXPECT_FALSE(run.result.figures.recovery.has_value());
     EXPECT_TRUE(
         headline(run.scenario, run.result).starts_with("passed (durability and recovery void)"));
-    EXPECT_NE(details(run.result).find(reason), std::string::npos);
-    EXPECT_NE(to_json(run.scenario, run.result, "", nullptr)
-                  .find(R"({"check":"recovery","reason":")" + reason),
-              std::string::npos);
+    EXPECT_TRUE(details(run.result).contains(reason));
+    EXPECT_TRUE(to_json(run.scenario, run.result, "", nullptr)
+                    .contains(R"({"check":"recovery","reason":")" + reason));
 }
 
 // Only n3 has the promotion. It needs the vote of n4, whose log is better. n1 needs that of n3.
@@ -140,7 +139,7 @@ TEST(LostDisks, AreAMinorityUnderChaosAndNeverInTheCore) {
 }
 
 TEST(LostDisks, AreNotRestartedByAccident) {
-    EXPECT_NE(complaint(play("wipe all\nrestart all\n")).find("n1 was wiped"), std::string::npos);
+    EXPECT_TRUE(complaint(play("wipe all\nrestart all\n")).contains("n1 was wiped"));
 }
 
 TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
@@ -154,7 +153,7 @@ TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
 TEST(LostEntries, AreExplainedByTheFaultOfTheDisk) {
     for (const char* bug : {"failed_sync_ignored", "rotten_log_truncated"}) {
         const std::string text = explained(in_library(std::string("bug_demos/") + bug), 1).text();
-        EXPECT_NE(text.find("\"disk "), std::string::npos) << text;
+        EXPECT_TRUE(text.contains("\"disk ")) << text;
     }
 }
 

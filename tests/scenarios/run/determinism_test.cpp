@@ -87,9 +87,9 @@ TEST(Determinism, ADifferenceIsReportedWithItsFirstEvent) {
     const RunResult result = run_twice(scenario_of("nodes 3\nawait leader within 2s\n"), options);
     EXPECT_EQ(result.verdict, Verdict::nondeterministic);
     const std::string sentence = complaint(result);
-    EXPECT_NE(sentence.find("\n    first:  time 0."), std::string::npos) << sentence;
-    EXPECT_NE(sentence.find("\n    second: time 0."), std::string::npos) << sentence;
-    EXPECT_NE(sentence.find("kind timer_fired"), std::string::npos) << sentence;
+    EXPECT_TRUE(sentence.contains("\n    first:  time 0.")) << sentence;
+    EXPECT_TRUE(sentence.contains("\n    second: time 0.")) << sentence;
+    EXPECT_TRUE(sentence.contains("kind timer_fired")) << sentence;
 }
 
 TEST(Determinism, TracesWithDifferentEventsOrLengthsDiffer) {
@@ -100,7 +100,7 @@ TEST(Determinism, TracesWithDifferentEventsOrLengthsDiffer) {
     EXPECT_NE(first_difference(trace, shorter), std::nullopt);
     sim::Trace altered = trace;
     altered.records[7].term += 1;
-    EXPECT_NE(first_difference(trace, altered)->find("event 8\n"), std::string::npos);
+    EXPECT_TRUE(first_difference(trace, altered)->contains("event 8\n"));
 }
 
 }  // namespace

@@ -46,8 +46,7 @@ TEST(Elect, IsNotContentWithALeaderThatWasReplaced) {
         "isolate old\nawait leader among all except old within 5s\nelect old\n",
         1);
     EXPECT_EQ(stale.verdict, Verdict::liveness);
-    EXPECT_NE(complaint(stale).find("can reach no other node"), std::string::npos)
-        << complaint(stale);
+    EXPECT_TRUE(complaint(stale).contains("can reach no other node")) << complaint(stale);
 }
 
 TEST(Elect, WaitsUntilALeaderWhoseVoteIsNeededStepsDown) {
@@ -125,9 +124,9 @@ TEST(Elect, SaysWhyANodeCannotWin) {
               "majority is 2 of 3 nodes");
     const std::string needs_leader =
         failure_of("nodes 2\nraft check-quorum off\nelect n1\nelect n2 within 1s\n");
-    EXPECT_NE(needs_leader.find("n2 can't win: it needs the vote of n1, which leads and only steps "
-                                "down with 'check-quorum on'"),
-              std::string::npos)
+    EXPECT_TRUE(
+        needs_leader.contains("n2 can't win: it needs the vote of n1, which leads and only steps "
+                              "down with 'check-quorum on'"))
         << needs_leader;
     EXPECT_EQ(failure_of("nodes 3\nlog n1 n2 terms 1 1 1 1 1\nlog n3 terms 1 1 1\nelect n3\n"),
               "'elect n3' failed at 3.000s: n3 can't win: its log ends at entry 3 (term 1), n1's "

@@ -60,7 +60,7 @@ std::map<std::uint64_t, std::string> operations(const sim::Trace& trace) {
     std::map<std::uint64_t, std::string> asked;
     for (const sim::Trace::TextOf& text : trace.texts) {
         const sim::Record& record = trace.records[text.seq - 1];
-        if (text.text.find(" closing") != std::string::npos) continue;
+        if (text.text.contains(" closing")) continue;
         if (record.kind == static_cast<sim::Kind>(kv::TraceKind::invoke))
             asked[record.op.value] = text.text.substr(0, text.text.find(' ', 4));
     }

@@ -156,9 +156,8 @@ TEST(LivenessPhase, StopsARemovedServerIfTheRaftLacksPreVoteDespiteTheScenario) 
     options.known = {"pre_vote_first"};
     const RunResult result = play(text, options);
     EXPECT_EQ(result.verdict, Verdict::passed);
-    EXPECT_TRUE(std::any_of(
-        result.exemptions.begin(), result.exemptions.end(),
-        [](const Exemption& exemption) { return exemption.id == "recovery.removed_server"; }));
+    EXPECT_TRUE(
+        std::ranges::contains(result.exemptions, "recovery.removed_server", &Exemption::id));
 }
 
 // Only n1 has the promotion of n4.

@@ -49,11 +49,10 @@ struct TracedRun {
     // Returns the number of events with this kind and label.
     template <class Kind, class Label>
     std::ptrdiff_t count(Kind kind, Label label) const {
-        return std::count_if(trace.records.begin(), trace.records.end(),
-                             [&](const sim::Record& event) {
-                                 return event.kind == static_cast<sim::Kind>(kind) &&
-                                        event.label == static_cast<std::uint8_t>(label);
-                             });
+        return std::ranges::count_if(trace.records, [&](const sim::Record& event) {
+            return event.kind == static_cast<sim::Kind>(kind) &&
+                   event.label == static_cast<std::uint8_t>(label);
+        });
     }
 
     Scenario scenario;

@@ -82,10 +82,9 @@ TEST(Qualities, AMisplacedWordGetsOneErrorWithAHint) {
         {"idealy expect leader", "did you mean 'ideally'"}};
     for (const auto& [text, hint] : cases) {
         const Result<Scenario> parsed = parse(text, "test");
-        ASSERT_FALSE(parsed.is_ok()) << text;
+        ASSERT_FALSE(parsed.has_value()) << text;
         EXPECT_EQ(parsed.errors().size(), 1U) << text;
-        EXPECT_NE(parsed.errors()[0].message.find(hint), std::string::npos)
-            << to_text(parsed.errors()[0]);
+        EXPECT_TRUE(parsed.errors()[0].message.contains(hint)) << to_text(parsed.errors()[0]);
     }
 }
 

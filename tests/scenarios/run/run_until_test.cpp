@@ -40,14 +40,11 @@ TEST(RunUntil, ALongerRunBeginsWithTheSameEvents) {
         play_until(text, milliseconds(ms), &shorter);
         sim::Trace start = longest;
         const auto later = [end](const sim::Record& event) { return event.time > end; };
-        shorten(start, static_cast<std::size_t>(
-                           std::find_if(start.records.begin(), start.records.end(), later) -
-                           start.records.begin()));
+        shorten(start, static_cast<std::size_t>(std::ranges::find_if(start.records, later) -
+                                                start.records.begin()));
         start.fingerprint = shorter.fingerprint;
         EXPECT_EQ(first_difference(shorter, start), std::nullopt) << ms << " ms";
-        EXPECT_TRUE(std::equal(shorter.facts.begin(), shorter.facts.end(), start.facts.begin(),
-                               start.facts.end(), are_equal))
-            << ms << " ms";
+        EXPECT_TRUE(std::ranges::equal(shorter.facts, start.facts, are_equal)) << ms << " ms";
     }
 }
 

@@ -59,7 +59,7 @@ TEST(Selection, AMinorityWithANodeIncludesIt) {
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         const auto faults = faults_of(
             "wait 1s\nlet few = minority with n3\npause few\nwait 1s\nresume few\n", seed);
-        EXPECT_NE(faults.front().find("n3"), std::string::npos) << faults.front();
+        EXPECT_TRUE(faults.front().contains("n3")) << faults.front();
         EXPECT_EQ(faults.front().size(), std::string("pause n1 n3").size()) << faults.front();
         ++chosen[faults.front()];
     }
@@ -144,8 +144,8 @@ TEST(Selection, ABridgeConnectsTwoHalves) {
     // n3 is on both sides.
     const std::size_t bar = faults[0].find('|');
     ASSERT_NE(bar, std::string::npos) << faults[0];
-    EXPECT_NE(faults[0].substr(0, bar).find("n3"), std::string::npos) << faults[0];
-    EXPECT_NE(faults[0].substr(bar).find("n3"), std::string::npos) << faults[0];
+    EXPECT_TRUE(faults[0].substr(0, bar).contains("n3")) << faults[0];
+    EXPECT_TRUE(faults[0].substr(bar).contains("n3")) << faults[0];
 }
 
 TEST(Selection, ARestartOfRunningServersGetsAHint) {
@@ -155,13 +155,12 @@ TEST(Selection, ARestartOfRunningServersGetsAHint) {
              {"leader", "leader among all", "follower", "followers", "one of followers"}) {
             const std::string steps = pause + "restart " + who;
             const std::string said = complaint(play(crashed + steps));
-            EXPECT_NE(said.find("'let old = " + who + "' before the crash"), std::string::npos)
-                << said;
+            EXPECT_TRUE(said.contains("'let old = " + who + "' before the crash")) << said;
         }
     for (const char* step : {"restart all", "pause leader"}) {
         const std::string said = complaint(play(crashed + step));
         EXPECT_NE(said, "");
-        EXPECT_EQ(said.find("let old"), std::string::npos) << said;
+        EXPECT_FALSE(said.contains("let old")) << said;
     }
 }
 

@@ -46,7 +46,7 @@ chaos for 5s
 
 TEST(Snapshots, CannotBeTakenWithoutARunningStore) {
     const auto says = [](const std::string& steps, const char* words) {
-        return complaint(play(steps + "snapshot n1\n")).find(words) != std::string::npos;
+        return complaint(play(steps + "snapshot n1\n")).contains(words);
     };
     EXPECT_TRUE(says("", "it has applied nothing"));
     EXPECT_TRUE(says("wait 1s\ncrash n1\n", "it is down"));
@@ -57,8 +57,7 @@ TEST(Snapshots, WaitForAFollowerThatHasNotHeardOfTheFirstCommit) {
     const std::string steps = "elect n1\nc1 put x 1 -> ok\nsnapshot n3\n";
     const std::string fault = " append_entries from n1 to n3";
     EXPECT_EQ(complaint(play("delay" + fault + " by 100ms\n" + steps)), "");
-    EXPECT_NE(complaint(play("drop" + fault + "\n" + steps)).find("it has applied nothing"),
-              std::string::npos);
+    EXPECT_TRUE(complaint(play("drop" + fault + "\n" + steps)).contains("it has applied nothing"));
 }
 
 // Each write of an installation may be the last: the chunks, the snapshot, and the discarding.

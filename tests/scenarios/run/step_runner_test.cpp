@@ -240,7 +240,7 @@ TEST(StepRunner, ATermCanBeComparedWithAnEarlierOne) {
     const RunResult vague =
         play("nodes 3\nraft pre-vote off\nisolate n1\nwait 2s\nlet before = term of all\n");
     EXPECT_EQ(vague.verdict, Verdict::expectation);
-    EXPECT_NE(complaint(vague).find("name one node"), std::string::npos) << complaint(vague);
+    EXPECT_TRUE(complaint(vague).contains("name one node")) << complaint(vague);
 }
 
 TEST(StepRunner, TheOutcomeOfAnEarlierOperationCanBeChecked) {
@@ -252,7 +252,7 @@ TEST(StepRunner, TheOutcomeOfAnEarlierOperationCanBeChecked) {
     EXPECT_EQ(play(issue + "expect first -> ok\n").verdict, Verdict::expectation);
     const RunResult wrong = play(issue + "await first -> refused or timeout within 9s\n");
     EXPECT_EQ(wrong.verdict, Verdict::expectation);
-    EXPECT_NE(complaint(wrong).find("because 'first' ended with 'ok': n1 "), std::string::npos)
+    EXPECT_TRUE(complaint(wrong).contains("because 'first' ended with 'ok': n1 "))
         << complaint(wrong);
     EXPECT_LT(wrong.figures.ended, Time{2'000'000});
     const RunResult none = play(issue + "await first -> ok within 1us\n");
@@ -316,9 +316,8 @@ TEST(LivenessPhase, IsLeftOutIfItIsOff) {
     // Nobody should take this for a run that recovered.
     const Scenario scenario = scenario_of(text);
     EXPECT_TRUE(headline(scenario, run.result).starts_with("passed (recovery not checked)  "));
-    EXPECT_NE(to_json(scenario, run.result, "1", nullptr)
-                  .find(R"("not_checked":[{"check":"recovery","reason":"liveness off"}])"),
-              std::string::npos);
+    EXPECT_TRUE(to_json(scenario, run.result, "1", nullptr)
+                    .contains(R"("not_checked":[{"check":"recovery","reason":"liveness off"}])"));
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace {
 void expect_vacuous(const std::string& text, const std::string& part) {
     const RunResult result = play(text);
     EXPECT_EQ(result.verdict, Verdict::vacuous) << text << complaint(result);
-    EXPECT_NE(complaint(result).find(part), std::string::npos) << text << complaint(result);
+    EXPECT_TRUE(complaint(result).contains(part)) << text << complaint(result);
 }
 void expect_passed(const std::string& text) {
     const RunResult result = play(text);

@@ -40,7 +40,7 @@ void expect_exact_repetitions(Scenario scenario) {
         const auto plain =
             plain_steps(scenario, LocalExecutor().record(scenario), failure, Loads::kept);
         ASSERT_TRUE(plain) << scenario.setup.seed;
-        EXPECT_TRUE(std::none_of(plain->steps.begin(), plain->steps.end(), [](const Step& step) {
+        EXPECT_TRUE(std::ranges::none_of(plain->steps, [](const Step& step) {
             return std::holds_alternative<Chaos>(step.action);
         }));
         const RunResult again = run(*plain, options);
@@ -56,7 +56,7 @@ TEST(PlainSteps, KeepARuleThatSelectsOnlyPreVotes) {
     const Finding failure = run(scenario, {}).findings.at(0);
     const auto plain =
         plain_steps(scenario, LocalExecutor().record(scenario), failure, Loads::kept);
-    EXPECT_NE(print(plain.value()).find("pre_vote from"), std::string::npos);
+    EXPECT_TRUE(print(plain.value()).contains("pre_vote from"));
 }
 
 TEST(PlainSteps, RepeatTheRunExactlyIfLoadsStay) {
@@ -124,9 +124,9 @@ TEST(PlainSteps, WriteEachOperationOfALoad) {
     const auto plain = plain_steps(scenario, LocalExecutor().record(scenario),
                                    result.findings.front(), Loads::written_out);
     ASSERT_TRUE(plain);
-    const auto operations = std::count_if(
-        plain->steps.begin(), plain->steps.end(),
-        [](const Step& step) { return std::holds_alternative<ClientOperation>(step.action); });
+    const auto operations = std::ranges::count_if(plain->steps, [](const Step& step) {
+        return std::holds_alternative<ClientOperation>(step.action);
+    });
     EXPECT_EQ(static_cast<std::uint64_t>(operations), result.figures.operations);
     const RunResult again = run(*plain, {});
     ASSERT_FALSE(again.findings.empty()) << print(*plain);
@@ -140,7 +140,7 @@ TEST(PlainSteps, EndAFaultWhenItsChaosEnded) {
     const Finding failure = run_here(scenario, {}).findings.at(0);
     const auto plain =
         plain_steps(scenario, LocalExecutor().record(scenario), failure, Loads::kept);
-    EXPECT_NE(print(plain.value()).find(" for 400ms"), std::string::npos) << print(*plain);
+    EXPECT_TRUE(print(plain.value()).contains(" for 400ms")) << print(*plain);
 }
 
 }  // namespace

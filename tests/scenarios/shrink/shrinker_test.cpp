@@ -71,7 +71,7 @@ wait 1s
     const std::string text = to_text(*shrunk);
     EXPECT_EQ(run_alone(scenario_in(text)).findings.front().id, "leader_completeness.at_election");
     EXPECT_LE(shrunk->scenario.setup.machines(), 3U) << text;
-    EXPECT_EQ(text.find('%'), std::string::npos) << text;
+    EXPECT_FALSE(text.contains('%')) << text;
 }
 
 class ShrinksABug : public ::testing::TestWithParam<const char*> {};

@@ -140,7 +140,7 @@ TEST(Story, HasTheRestartOfThePhase) {
     SCOPED_TRACE(story.text);
     expect_no_hidden_phase(story);
     EXPECT_TRUE(story.actions().back().starts_with("restart n"));
-    EXPECT_EQ(story.text.find("just in case"), std::string::npos);
+    EXPECT_FALSE(story.text.contains("just in case"));
 }
 
 TEST(Story, OfAFailedRecoveryEndsWithTheRepairs) {

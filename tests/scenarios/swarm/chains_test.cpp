@@ -46,9 +46,9 @@ TEST(Chains, DuplicateOnlyAFixedNumberOfMessages) {
     std::istringstream lines(text_of_many({}));
     int duplicating = 0;
     for (std::string line; std::getline(lines, line);) {
-        if (line.find("duplicate") == std::string::npos) continue;
+        if (!line.contains("duplicate")) continue;
         ++duplicating;
-        EXPECT_NE(line.find('#'), std::string::npos) << line;
+        EXPECT_TRUE(line.contains('#')) << line;
     }
     EXPECT_GT(duplicating, 0);
 }
@@ -61,7 +61,7 @@ TEST(Chains, StopServersAmidWorkIfTheRaftCanShutDown) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Scenario plain = chain(seed);
         const Scenario stopping = chain(seed, stoppable);
-        EXPECT_EQ(print(plain).find("\nstop "), std::string::npos);
+        EXPECT_FALSE(print(plain).contains("\nstop "));
         std::size_t stops = 0;
         for (const Step& step : stopping.steps) stops += step.text.starts_with("stop ") ? 1U : 0U;
         constexpr std::size_t steps_per_stop = 4;  // let, wait, stop, and restart
@@ -80,14 +80,14 @@ TEST(Chains, HaveOnlyWhatTheRaftSupports) {
     }
     const std::string text = text_of_many(plain);
     for (const char* word : {"\nisolate", "\nhold", "\ncrash", "\nduplicate", "former leader"})
-        EXPECT_NE(text.find(word), std::string::npos) << word;
+        EXPECT_TRUE(text.contains(word)) << word;
 }
 
 TEST(Chains, UseTheOperationsOfAnAdapter) {
     Swarm swarm;
     swarm.missing = {Feature::own_raft};
     swarm.operations = {"tidy"};
-    EXPECT_NE(text_of_many(swarm).find("tidy on"), std::string::npos);
+    EXPECT_TRUE(text_of_many(swarm).contains("tidy on"));
 }
 
 TEST(Chains, GiveARaftWithALongTimeoutSlowerLinks) {
@@ -111,7 +111,7 @@ TEST(Chains, KeepWhatTheUserHasFixed) {
         EXPECT_EQ(scenario.setup.nodes, swarm.base.setup.nodes);
         EXPECT_EQ(scenario.setup.clients, swarm.base.setup.clients);
         EXPECT_EQ(scenario.setup.raft.election, swarm.base.setup.raft.election);
-        EXPECT_EQ(print(scenario).find("\nsnapshot"), std::string::npos);
+        EXPECT_FALSE(print(scenario).contains("\nsnapshot"));
         EXPECT_EQ(complaint(run_here(scenario, {})), "") << seed;
     }
 }
@@ -126,7 +126,7 @@ TEST(ALateDuplicate, ArrivesThatLongAfterItsOriginal) {
         if (event.kind == sim::Kind::deliver && event.b != 0)
             ages.push_back(event.time - run.trace.records[event.msg - 1].time);
     EXPECT_EQ(ages, std::vector{milliseconds(702)});
-    EXPECT_NE(print(run.scenario).find("n2 by 700ms"), std::string::npos);
+    EXPECT_TRUE(print(run.scenario).contains("n2 by 700ms"));
 }
 
 TEST(AnAimedCrashWithATime, EndsWithARestartOrIsCalledOff) {

@@ -29,12 +29,12 @@ TEST(SwarmWithFiles, HasFaultsThatOtherGuestsNeverGetButNoRot) {
     for (const char* words :
          {"\nkill ", "\n    kill ", "\nstop       n", "before rename", "after rename",
           "fails read once", "fails read  ", large_value.c_str()}) {
-        EXPECT_NE(with_files.find(words), std::string::npos) << words;
-        EXPECT_EQ(without.find(words), std::string::npos) << words;
+        EXPECT_TRUE(with_files.contains(words)) << words;
+        EXPECT_FALSE(without.contains(words)) << words;
     }
-    EXPECT_NE(without.find(" rots "), std::string::npos);
-    EXPECT_EQ(with_files.find(" rots "), std::string::npos);
-    EXPECT_EQ(with_files.find("posix"), std::string::npos);
+    EXPECT_TRUE(without.contains(" rots "));
+    EXPECT_FALSE(with_files.contains(" rots "));
+    EXPECT_FALSE(with_files.contains("posix"));
 }
 
 TEST(SwarmWithFiles, LeavesTimeForVotesOfSixSyncs) {

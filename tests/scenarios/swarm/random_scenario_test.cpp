@@ -92,7 +92,7 @@ TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
         for (const Feature feature : swarm.missing)
             EXPECT_FALSE(features_of(scenario).contains(feature)) << print(scenario);
         EXPECT_GE(scenario.setup.raft.heartbeat, swarm.min_heartbeat);
-        if (print(scenario).find("by one") != std::string::npos) ++with_changes;
+        if (print(scenario).contains("by one")) ++with_changes;
     }
     EXPECT_GT(with_changes, 20);
 }
@@ -136,7 +136,7 @@ TEST(Swarm, KeepsTheStepsAndFixedSettingsOfItsBase) {
         const Scenario scenario = random_scenario(seed, swarm);
         sizes.insert(scenario.setup.nodes);
         EXPECT_EQ(scenario.setup.raft.batch, 7U);
-        EXPECT_NE(print(scenario).find("\ncrash      n5\n"), std::string::npos) << print(scenario);
+        EXPECT_TRUE(print(scenario).contains("\ncrash      n5\n")) << print(scenario);
     }
     EXPECT_EQ(sizes, (std::set<std::uint32_t>{5, 6, 7}));
 }
@@ -158,7 +158,7 @@ TEST(Swarm, VariesManyScenariosOfTheLibraryButNoneForAPlantedBug) {
         if (const std::string text = print(random_scenario(seed)); text[0] == '#')
             first_lines.insert(text.substr(0, text.find('\n')));
     EXPECT_GT(first_lines.size(), 20U);
-    for (const std::string& line : first_lines) EXPECT_EQ(line.find("@bug"), std::string::npos);
+    for (const std::string& line : first_lines) EXPECT_FALSE(line.contains("@bug"));
 }
 
 TEST(Swarm, SwitchesOnWhatARaftNeedsForBadLinks) {

@@ -15,7 +15,7 @@ Swarm swarm_for_guests() {
 }
 
 bool has(const Scenario& scenario, const char* text) {
-    return print(scenario).find(text) != std::string::npos;
+    return print(scenario).contains(text);
 }
 
 // A third of the seeds are chains, which differ for guests, too.

@@ -21,7 +21,7 @@ std::vector<Scenario> games(const std::string& setup) {
         play_single_fault(script);
         const std::vector<Step> steps = script.take_steps();
         Scenario& game = all.emplace_back(head);
-        game.steps.insert(game.steps.end(), steps.begin(), steps.end());
+        game.steps.append_range(steps);
         lay_out(game);
     }
     return all;
@@ -47,10 +47,10 @@ TEST(SingleFaults, LoseAMessageOfEachKind) {
     for (const std::string kind : {"any", "append_entries", "append_entries_reply", "request_vote",
                                    "request_vote_reply", "install_snapshot", "timeout_now"}) {
         const auto loses_it = [&kind](const Scenario& game) {
-            return print(game).find("drop       " + kind + " #") != std::string::npos &&
+            return print(game).contains("drop       " + kind + " #") &&
                    run_here(game, {}).figures.fault_counts.contains(FaultKind::drop);
         };
-        EXPECT_TRUE(std::any_of(all.begin(), all.end(), loses_it)) << kind;
+        EXPECT_TRUE(std::ranges::any_of(all, loses_it)) << kind;
     }
 }
 
@@ -86,7 +86,7 @@ TEST(Shares, LeaveTheLongestRunsAQuarterOfTheEvents) {
     std::vector<std::uint64_t> events;
     for (std::uint64_t seed = 1; seed <= 600; ++seed)
         events.push_back(run_here(random_scenario(seed), {}).figures.records);
-    std::sort(events.begin(), events.end());
+    std::ranges::sort(events);
     EXPECT_LE(4 * std::accumulate(events.end() - 30, events.end(), std::uint64_t{0}),
               std::accumulate(events.begin(), events.end(), std::uint64_t{0}));
 }

@@ -13,7 +13,7 @@ namespace {
 bool slows_applying(const Scenario& scenario) {
     const std::string text = print(scenario);
     const auto lines = lines_of(text);
-    return std::any_of(lines.begin(), lines.end(), [](std::string_view line) {
+    return std::ranges::any_of(lines, [](std::string_view line) {
         return line.contains("apply ") && line.contains(" slow by ");
     });
 }

@@ -66,7 +66,7 @@ TEST_F(OutputOfTests, ExplainsTheShrunkScenarioBelowIt) {
     ASSERT_TRUE(saved.opening);
     const std::string account = to_text(*saved.opening, 0) + "\n" + saved.shrunk_scenario;
     EXPECT_TRUE(message.starts_with(account + "\n  id: exactly_once.")) << message;
-    EXPECT_EQ(account.find("n5"), std::string::npos) << account;
+    EXPECT_FALSE(account.contains("n5")) << account;
 }
 
 TEST_F(OutputOfTests, HasTheScenarioEvenIfItCannotBeSaved) {

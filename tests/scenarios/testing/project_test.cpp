@@ -47,7 +47,7 @@ TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
     const ScenarioReport known = report_of(retries, "project");
     EXPECT_EQ(known.kind, ScenarioReport::Kind::skip);
     EXPECT_EQ(failure_of("nodes 1\nwait 1s\n"), "");
-    EXPECT_NE(known.printed.find("failures/duplicate-write"), std::string::npos);
+    EXPECT_TRUE(known.printed.contains("failures/duplicate-write"));
     EXPECT_NE(failure_of("nodes 1\nexpect n1 is down\n"), "");
     EXPECT_EQ(kept_failures(), "");
     EXPECT_EQ(swarm().base.setup.mutation, "no_dedup");
@@ -60,18 +60,18 @@ TEST_F(ProjectOfTests, FailsIfItsKnownFailureHasBecomeFarMoreFrequentInTheSwarm)
     ::testing::internal::CaptureStdout();
     EXPECT_FALSE(holds_for_random_scenarios());
     const std::string failure = ::testing::internal::GetCapturedStdout();
-    EXPECT_NE(failure.find("exactly_once.executed_again"), std::string::npos);
+    EXPECT_TRUE(failure.contains("exactly_once.executed_again"));
 }
 
 TEST_F(ProjectOfTests, FailsForAKeptFailureThatIsNotKnown) {
     std::ofstream(file) << "raft = '@whitewater'\n";
-    EXPECT_NE(kept_failures().find("exactly_once.executed_again"), std::string::npos);
+    EXPECT_TRUE(kept_failures().contains("exactly_once.executed_again"));
     EXPECT_EQ(report_of(retries, "project").kind, ScenarioReport::Kind::failure);
 }
 
 TEST_F(ProjectOfTests, FailsEachTestIfItsFileHasAMistake) {
     std::ofstream(file) << "\nsenarios = []\n";
-    EXPECT_NE(failure_of("wait 1s\n").find("whitewater.toml:2:1:"), std::string::npos);
+    EXPECT_TRUE(failure_of("wait 1s\n").contains("whitewater.toml:2:1:"));
 }
 
 }  // namespace

@@ -64,16 +64,16 @@ TEST(ScenarioParts, TakeTheirShareOfEveryHundredSeeds) {
     ::unsetenv("WHITEWATER_VERBOSE");
     EXPECT_TRUE(lines.starts_with("  tested: Whitewater's own Raft\nexempt in 30 of 30 runs: "))
         << lines;
-    EXPECT_NE(lines.find("first with seed 26: "), std::string::npos) << lines;
+    EXPECT_TRUE(lines.contains("first with seed 26: ")) << lines;
 }
 
 TEST(ScenarioParts, NameMistakes) {
     const auto mistake = [](const std::string& source) {
         return tests_of(source, {}).front().body().message;
     };
-    EXPECT_NE(mistake("missing.scenario").find("no file missing.scenario"), std::string::npos);
-    EXPECT_NE(mistake("nodes 3\nawait lieder within 5s\n").find(":2:"), std::string::npos);
-    EXPECT_NE(mistake("nodes 3\nmutation nope\nwait 1s\n").find("no mutation"), std::string::npos);
+    EXPECT_TRUE(mistake("missing.scenario").contains("no file missing.scenario"));
+    EXPECT_TRUE(mistake("nodes 3\nawait lieder within 5s\n").contains(":2:"));
+    EXPECT_TRUE(mistake("nodes 3\nmutation nope\nwait 1s\n").contains("no mutation"));
 }
 
 TEST(ScenarioFailures, AreShrunkAndSaved) {
@@ -81,18 +81,17 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
     ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
     const std::string failure = report_of(forgetful, "retries", 100).message;
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
-    EXPECT_NE(failure.find("\n  id: exactly_once."), std::string::npos) << failure;
+    EXPECT_TRUE(failure.contains("\n  id: exactly_once.")) << failure;
     const std::string text = testing::read_file(folder / "failure_of_retries/shrunk.scenario");
-    EXPECT_EQ(text.find("load"), std::string::npos) << "the load is not written out:\n" << text;
+    EXPECT_FALSE(text.contains("load")) << "the load is not written out:\n" << text;
     const std::string trace = testing::read_file(folder / "failure_of_retries/shrunk.trace");
     const Result<sim::Trace> recorded = sim::read_trace(as_bytes(trace), "the trace");
     ASSERT_TRUE(recorded);
     EXPECT_TRUE(recorded.value().verdict.starts_with("safety: exactly_once"));
     const std::string report = testing::read_file(folder / "failure_of_retries/REPORT.md");
     for (const std::string& part : {text.substr(text.find("\n\n") + 2), std::string("```mermaid")})
-        EXPECT_NE(report.find(part), std::string::npos) << part << "\nis not in\n" << report;
-    EXPECT_NE(testing::read_file(folder / "failure_of_retries/calls.txt").find("   <== "),
-              std::string::npos);
+        EXPECT_TRUE(report.contains(part)) << part << "\nis not in\n" << report;
+    EXPECT_TRUE(testing::read_file(folder / "failure_of_retries/calls.txt").contains("   <== "));
 }
 
 TEST(ScenarioFailures, DontExistIfTheBugIsExpected) {
@@ -101,8 +100,7 @@ TEST(ScenarioFailures, DontExistIfTheBugIsExpected) {
     text.insert(text.find("\nload"), must);
     EXPECT_EQ(tests_of(text, {}).front().body().kind, Kind::none);
     text.erase(text.find("mutation"), std::string("mutation no_dedup\n").size());
-    EXPECT_NE(report_of(text, "expected", 3).message.find("none of 3 seeds violates"),
-              std::string::npos);
+    EXPECT_TRUE(report_of(text, "expected", 3).message.contains("none of 3 seeds violates"));
 }
 
 TEST(ScenarioFailures, IncludeAFaultWithoutAnEffect) {
@@ -123,8 +121,8 @@ TEST(KnownFindings, ExcuseTheirConsequences) {
     scenario.setup.must.reset();
     ::testing::internal::CaptureStdout();
     EXPECT_NE(test_scenario(scenario, {scenario.setup.seed}, {{}, "known"}).kind, Kind::failure);
-    EXPECT_NE(::testing::internal::GetCapturedStdout().find("durability.at_election in 1 run"),
-              std::string::npos);
+    EXPECT_TRUE(
+        ::testing::internal::GetCapturedStdout().contains("durability.at_election in 1 run"));
 }
 
 TEST(KnownFindings, ThatEndEveryRunAreNoPass) {
@@ -158,12 +156,10 @@ TEST(Properties, AreShrunkWithTheirScenario) {
     EXPECT_FALSE(holds_for_random_scenarios(few_elections, "elections"));
     const std::string failure = ::testing::internal::GetCapturedStdout();
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
-    EXPECT_NE(failure.find("doesn't hold: there are too many elections"), std::string::npos)
-        << failure;
+    EXPECT_TRUE(failure.contains("doesn't hold: there are too many elections")) << failure;
     const std::string saved = folder / "failure_of_elections";
-    EXPECT_NE(failure.find("WHITEWATER_REPLAY=" + saved + " "), std::string::npos) << failure;
-    EXPECT_NE(failure.find(" --gtest_filter=Properties.AreShrunkWithTheirScenario\n"),
-              std::string::npos);
+    EXPECT_TRUE(failure.contains("WHITEWATER_REPLAY=" + saved + " ")) << failure;
+    EXPECT_TRUE(failure.contains(" --gtest_filter=Properties.AreShrunkWithTheirScenario\n"));
 
     ::setenv("WHITEWATER_REPLAY", saved.c_str(), 1);
     std::uint64_t runs = 0;
@@ -195,23 +191,20 @@ TEST(Generators, MayHaveFaultsWithoutAnEffectButNotOnlySuch) {
     const std::string idle = "drop timeout_now from n1 to n2 for 1ms\nc1 put x 1 -> ok\n";
     const auto is_never_idle = [](const EndedRun& run) { return run.seed == 0 ? "" : "seen"; };
     EXPECT_TRUE(holds_for_generated_scenarios(rc::gen::element(idle, std::string("wait 1s\n"))));
-    EXPECT_NE(failure_with(rc::gen::just(idle), is_never_idle, "idle").find("seen"),
-              std::string::npos);
-    EXPECT_NE(failure_with(rc::gen::just(idle), {}, "idle").find("vacuous"), std::string::npos);
+    EXPECT_TRUE(failure_with(rc::gen::just(idle), is_never_idle, "idle").contains("seen"));
+    EXPECT_TRUE(failure_with(rc::gen::just(idle), {}, "idle").contains("vacuous"));
 }
 
 TEST(Generators, GetThePlaceOfAMistake) {
     const auto texts = rc::gen::just<std::string>("wait 1s\ncrash leeder\n");
-    EXPECT_NE(failure_with(texts, {}, "typo").find("typo:2:7: no node called 'leeder'"),
-              std::string::npos);
+    EXPECT_TRUE(failure_with(texts, {}, "typo").contains("typo:2:7: no node called 'leeder'"));
 }
 
 TEST(Generators, HaveFailedChecksShrunkByWhitewater) {
     const std::string output = failure_with(rc::gen::just<std::string>(forgetful), {}, "dedup");
-    EXPECT_NE(output.find("\n  id: exactly_once."), std::string::npos) << output;
-    EXPECT_NE(output.find("WHITEWATER_REPLAY=" + ::testing::TempDir() + "failure_of_dedup "),
-              std::string::npos);
-    EXPECT_EQ(saved_scenario("dedup").find("load"), std::string::npos);
+    EXPECT_TRUE(output.contains("\n  id: exactly_once.")) << output;
+    EXPECT_TRUE(output.contains("WHITEWATER_REPLAY=" + ::testing::TempDir() + "failure_of_dedup "));
+    EXPECT_FALSE(saved_scenario("dedup").contains("load"));
 }
 
 TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
@@ -226,8 +219,7 @@ TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
     const auto is_short = [](const EndedRun& run) {
         return run.figures.ended.us < 3'000'000 ? "" : "it is too long";
     };
-    EXPECT_NE(failure_with(texts, is_short, "long").find("doesn't hold: it is too long"),
-              std::string::npos);
+    EXPECT_TRUE(failure_with(texts, is_short, "long").contains("doesn't hold: it is too long"));
     const scenarios::Scenario saved = scenario_of(saved_scenario("long"));
     EXPECT_EQ(saved.setup.nodes, 4U);
     EXPECT_EQ(saved.steps, scenario_of("wait 3s\n").steps);

@@ -24,7 +24,7 @@ RunOptions hasty_with(raft::Promise::Kind kind) {
 }
 
 bool has_led_to(const RunResult& result, std::string_view check) {
-    return std::any_of(result.excused.begin(), result.excused.end(), [&](const auto& excused) {
+    return std::ranges::any_of(result.excused, [&](const auto& excused) {
         return excused.is_consequence && excused.finding.name == check;
     });
 }

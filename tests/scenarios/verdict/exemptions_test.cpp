@@ -87,8 +87,8 @@ TEST(Exemptions, SayWhenTheCoreIsEverybody) {
 TEST(Exemptions, NameRequestsThatWereGivenUp) {
     const std::string steps = "nodes 3\nspares 1\nelect n1\nadd n4\n";
     EXPECT_EQ(exemptions_of(steps), "");
-    EXPECT_NE(exemption_ids(play("liveness core\n" + steps)).find("recovery.requests_given_up"),
-              std::string::npos);
+    EXPECT_TRUE(
+        exemption_ids(play("liveness core\n" + steps)).contains("recovery.requests_given_up"));
 }
 
 TEST(Exemptions, NameTheExtensionsOfTheTimeLimitIfTheyWereNeeded) {
@@ -139,13 +139,12 @@ TEST(Exemptions, AreInEveryFormOfTheResult) {
     const TracedRun run("nodes 3\nelect n1\nwipe n2\n");
     const std::string line =
         "  exempt: the recovery of n2, because a server that has lost its disk may stay down\n";
-    EXPECT_NE(details(run.result).find(line), std::string::npos) << details(run.result);
+    EXPECT_TRUE(details(run.result).contains(line)) << details(run.result);
     const auto json = nlohmann::json::parse(to_json(run.scenario, run.result, "", nullptr));
     EXPECT_EQ(json["exemptions"][0]["id"], "recovery.lost_disk");
     const TracedRun failed("nodes 3\nliveness off\nwait 1s\nexpect leaders = 2\n");
-    EXPECT_NE(failure_lines(failed.scenario, failed.result, {}, Wording::complete)
-                  .find("exempt: recovery, because"),
-              std::string::npos);
+    EXPECT_TRUE(failure_lines(failed.scenario, failed.result, {}, Wording::complete)
+                    .contains("exempt: recovery, because"));
 }
 
 }  // namespace

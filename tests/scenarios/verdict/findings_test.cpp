@@ -26,8 +26,7 @@ RunResult run_ignoring(Known known) {
 }
 
 bool has(const RunResult& result, std::string_view id) {
-    return std::any_of(result.findings.begin(), result.findings.end(),
-                       [id](const Finding& finding) { return finding.id == id; });
+    return std::ranges::contains(result.findings, id, &Finding::id);
 }
 
 TEST(OldSignature, OfAFailedCheckNamesTheFileOfEarlierReleases) {
@@ -74,9 +73,8 @@ TEST(FindingId, IsTheSignatureOfANewCheck) {
 
 TEST(FindingId, IsWhatAReportPrints) {
     const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
-    EXPECT_NE(failure_lines(bug.scenario, bug.result, {}, Wording::complete)
-                  .find("id: election_safety.two_leaders\n"),
-              std::string::npos);
+    EXPECT_TRUE(failure_lines(bug.scenario, bug.result, {}, Wording::complete)
+                    .contains("id: election_safety.two_leaders\n"));
 }
 
 TEST(Known, TakesAnIdACheckOrAnOldSignature) {

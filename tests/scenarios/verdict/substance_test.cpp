@@ -77,7 +77,7 @@ TEST(Substance, DoesNotTakeAnOrdinaryElectionForATransfer) {
 TEST(Substance, IsNotJudgedByOneRunOrByRequestsThatTheScenarioSpoils) {
     const Tally one = tally_of(transfer, ignoring<raft::TransferLeadership>(), 1);
     EXPECT_EQ(lacks_of(one), "");
-    EXPECT_NE(coverage_line(one).find("too few chances: transfers"), std::string::npos);
+    EXPECT_TRUE(coverage_line(one).contains("too few chances: transfers"));
     EXPECT_EQ(
         lacks_of(tally_of("elect n1\nisolate n2\ntransfer leadership to n2 for 100ms\n", {}, 12)),
         "");
@@ -102,10 +102,10 @@ TEST(Substance, NeedsAnAnswerIfAnybodyAsked) {
 
 TEST(Coverage, CountsOnlyChecksThatComparedSomething) {
     const std::string idle = coverage_line(tally_of("elect n1\n", {}));
-    EXPECT_NE(idle.find("linearizability"), std::string::npos) << idle;
-    EXPECT_EQ(idle.find("election_safety"), std::string::npos) << idle;
+    EXPECT_TRUE(idle.contains("linearizability")) << idle;
+    EXPECT_FALSE(idle.contains("election_safety")) << idle;
     const std::string busy = coverage_line(tally_of("elect n1\nc1 put x 1 -> ok\n", {}));
-    EXPECT_EQ(busy.find("linearizability"), std::string::npos) << busy;
+    EXPECT_FALSE(busy.contains("linearizability")) << busy;
 }
 
 }  // namespace

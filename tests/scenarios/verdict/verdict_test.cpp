@@ -48,8 +48,7 @@ TEST(Run, LivenessWhenAnAwaitTimesOut) {
     const RunResult result = play("nodes 3\ncrash n1 n2\nawait leader within 2s\n");
     EXPECT_EQ(result.verdict, Verdict::liveness);
     EXPECT_EQ(result.findings.front().where.line, 3);
-    EXPECT_NE(complaint(result).find(" in force: n1 down; n2 down; n3"), std::string::npos)
-        << complaint(result);
+    EXPECT_TRUE(complaint(result).contains(" in force: n1 down; n2 down; n3")) << complaint(result);
 }
 
 TEST(Run, LivenessWhenTheClusterDoesNotRecover) {
@@ -57,8 +56,7 @@ TEST(Run, LivenessWhenTheClusterDoesNotRecover) {
     const RunResult result = play("nodes 3\nnetwork loss 99%\nwait 1s\n");
     EXPECT_EQ(result.verdict, Verdict::liveness);
     EXPECT_EQ(result.findings.front().name, "recovery");
-    EXPECT_NE(complaint(result).find("elected a leader: n1 "), std::string::npos)
-        << complaint(result);
+    EXPECT_TRUE(complaint(result).contains("elected a leader: n1 ")) << complaint(result);
 }
 
 TEST(Run, LivenessWhenTheStepsExceedTheLimit) {
@@ -73,7 +71,7 @@ TEST(Run, ExpectationWhenAnOutcomeDiffers) {
         "nodes 3\nawait leader within 2s\nc1 put x 2 -> ok\nc1 put x 1 -> ok\n"
         "c1 get x -> 2 or none\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);
-    EXPECT_NE(complaint(result).find("'1'"), std::string::npos) << complaint(result);
+    EXPECT_TRUE(complaint(result).contains("'1'")) << complaint(result);
 }
 
 TEST(Run, ExpectationWhenAnExpectDoesNotHold) {
@@ -100,7 +98,7 @@ TEST(Run, ExpectationWhenAtIsInThePast) {
     const RunResult result = play("nodes 3\nwait 1s\nat 500ms\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);
     EXPECT_EQ(result.findings.front().name, "at");
-    EXPECT_NE(complaint(result).find("1.000s"), std::string::npos);
+    EXPECT_TRUE(complaint(result).contains("1.000s"));
 }
 
 TEST(Run, ExpectationWhenAnAlwaysOrNeverIsViolated) {
@@ -121,8 +119,7 @@ TEST(Run, VacuousWhenAFaultStepNeverTakesEffect) {
         "nodes 3\nawait leader within 2s\ndrop install_snapshot from n1 to n2 for 1s\nwait 2s\n");
     EXPECT_EQ(result.verdict, Verdict::vacuous);
     EXPECT_EQ(result.findings.front().name, "vacuity_check");
-    EXPECT_NE(complaint(result).find("'drop install_snapshot from n1 to n2 for 1s'"),
-              std::string::npos)
+    EXPECT_TRUE(complaint(result).contains("'drop install_snapshot from n1 to n2 for 1s'"))
         << complaint(result);
 }
 
@@ -213,15 +210,13 @@ const std::string stale_read =
 TEST(Run, NotLinearizableWhenAStaleReadIsServed) {
     const RunResult result = play(stale_read);
     EXPECT_EQ(result.verdict, Verdict::not_linearizable) << complaint(result);
-    EXPECT_NE(complaint(result).find("get of x"), std::string::npos) << complaint(result);
+    EXPECT_TRUE(complaint(result).contains("get of x")) << complaint(result);
     // The old leader still believes that it leads.
-    EXPECT_NE(complaint(result).find("[c1's get of x: index 2, served by n"), std::string::npos)
+    EXPECT_TRUE(complaint(result).contains("[c1's get of x: index 2, served by n"))
         << complaint(result);
-    EXPECT_NE(
-        complaint(result).find(
-            ", which believed it was leader of term 1; c2's put of \"2\" to x: index 4 of term "
-            "2, served by n"),
-        std::string::npos)
+    EXPECT_TRUE(complaint(result).contains(
+        ", which believed it was leader of term 1; c2's put of \"2\" to x: index 4 of term "
+        "2, served by n"))
         << complaint(result);
 }
 
@@ -249,7 +244,7 @@ TEST(Run, WarnsOfAnUnobservedViolationAndFailsIfStrict) {
     const RunResult result = play(text, knowing);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     ASSERT_EQ(result.warnings.size(), 1u);
-    EXPECT_NE(result.warnings[0].find("no client noticed: c1's get of x"), std::string::npos)
+    EXPECT_TRUE(result.warnings[0].contains("no client noticed: c1's get of x"))
         << result.warnings[0];
     RunOptions options;
     options.strict = true;
@@ -281,7 +276,7 @@ TEST(Run, UndecidedWhenItHasTooManyEvents) {
     EXPECT_EQ(result.findings.front().name, "events");
     EXPECT_GE(result.figures.records, 1'000U);
     EXPECT_LT(result.figures.records, 1'100U);
-    EXPECT_NE(complaint(result).find("--max-events"), std::string::npos) << complaint(result);
+    EXPECT_TRUE(complaint(result).contains("--max-events")) << complaint(result);
 }
 
 TEST(Run, AViolationCountsEvenIfTheEventsRunOut) {

@@ -82,7 +82,7 @@ TEST(Verdicts, AnOutageWithoutPreVoteIsAdvice) {
     RunResult result;
     Judge{.fail_on = raft::Gravity::hazard}.admit(
         make_finding(Verdict::liveness, "recovery.needs_pre_vote", "no write was served"), result);
-    EXPECT_NE(result.advice.at(0).sentence.find("needs pre-vote"), std::string::npos);
+    EXPECT_TRUE(result.advice.at(0).sentence.contains("needs pre-vote"));
 }
 
 TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
@@ -103,7 +103,7 @@ TEST(Verdicts, WhatFollowsFromAKnownFindingIsNamed) {
     RunOptions options;
     options.seed = scenario.setup.seed;
     options.known = {"persisted_before_sent"};
-    EXPECT_NE(exempt(run(scenario, options)).find("consequence.durability"), std::string::npos);
+    EXPECT_TRUE(exempt(run(scenario, options)).contains("consequence.durability"));
 }
 
 TEST(Verdicts, NobodyNeedsToLeadOnceAMajorityHasLostItsDisks) {
@@ -220,7 +220,7 @@ TEST(Verdicts, LostDisksExcuseNoViolation) {
     options.seed = scenario.setup.seed;
     const RunResult result = run(scenario, options);
     EXPECT_EQ(result.verdict, Verdict::safety);
-    EXPECT_NE(exempt(result).find("void.lost_disks"), std::string::npos);
+    EXPECT_TRUE(exempt(result).contains("void.lost_disks"));
 }
 
 }  // namespace

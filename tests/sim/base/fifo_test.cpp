@@ -33,7 +33,7 @@ RC_GTEST_PROP(Fifo, BehavesLikeADeque, (const std::vector<std::uint8_t>& script)
             deque.erase(deque.begin(), deque.begin() + static_cast<std::ptrdiff_t>(count));
         }
         RC_ASSERT(fifo.size() == deque.size());
-        RC_ASSERT(std::equal(fifo.begin(), fifo.end(), deque.begin(), deque.end()));
+        RC_ASSERT(std::ranges::equal(fifo, deque));
     }
 }
 

@@ -72,7 +72,7 @@ RC_GTEST_PROP(NodeSet, IteratesInIncreasingOrderFromTheLowest, ()) {
     const NodeSet set = set_of(*any_model());
     std::vector<std::uint32_t> visited;
     for (const NodeId id : set) visited.push_back(id.value);
-    RC_ASSERT(std::is_sorted(visited.begin(), visited.end()));
+    RC_ASSERT(std::ranges::is_sorted(visited));
     RC_ASSERT(set.lowest() == (visited.empty() ? nobody : NodeId{visited.front()}));
 }
 

@@ -70,11 +70,11 @@ RC_GTEST_PROP(Paged, HoldsTheSameElementsAsAVector, (std::vector<std::uint8_t> s
 
 RC_GTEST_PROP(Paged, CountsTheElementsBelowABound,
               (std::vector<std::uint16_t> numbers, std::uint16_t bound)) {
-    std::sort(numbers.begin(), numbers.end());
+    std::ranges::sort(numbers);
     Paged<std::uint16_t> paged;
     for (const std::uint16_t number : numbers) paged.push_back(number);
-    const auto smaller = static_cast<std::size_t>(std::count_if(
-        numbers.begin(), numbers.end(), [bound](std::uint16_t n) { return n < bound; }));
+    const auto smaller = static_cast<std::size_t>(
+        std::ranges::count_if(numbers, [bound](std::uint16_t n) { return n < bound; }));
     RC_ASSERT(paged.count_before([bound](std::uint16_t n) { return n < bound; }) == smaller);
 }
 

@@ -67,7 +67,7 @@ TEST(Diagnostic, OmitsUnknownPartsOfThePosition) {
 
 TEST(Result, HoldsAValue) {
     Result<std::unique_ptr<int>> result(std::make_unique<int>(7));
-    ASSERT_TRUE(result.is_ok());
+    ASSERT_TRUE(result.has_value());
     EXPECT_TRUE(static_cast<bool>(result));
     EXPECT_EQ(*result.value(), 7);
     const std::unique_ptr<int> taken = std::move(result.value());
@@ -76,7 +76,7 @@ TEST(Result, HoldsAValue) {
 
 TEST(Result, KeepsMistakesInTheOrderOfTheInput) {
     const Result<int> result(std::vector<Diagnostic>{mistake({"a", 1}, ""), mistake({"a", 2}, "")});
-    ASSERT_FALSE(result.is_ok());
+    ASSERT_FALSE(result.has_value());
     ASSERT_EQ(result.errors().size(), 2U);
     EXPECT_EQ(result.errors()[0].place.line, 1);
     EXPECT_EQ(result.errors()[1].place.line, 2);

@@ -11,13 +11,9 @@ namespace whitewater::time_test {
 namespace {
 
 template <class A, class B>
-concept Subtractable = requires(A a, B b) {
-    a - b;
-};
+concept Subtractable = requires(A a, B b) { a - b; };
 template <class A, class B>
-concept Comparable = requires(A a, B b) {
-    a < b;
-};
+concept Comparable = requires(A a, B b) { a < b; };
 
 TEST(Time, DoesNotMixWithLocalTime) {
     EXPECT_FALSE((std::is_convertible_v<Time, LocalTime>));

@@ -27,9 +27,9 @@ RC_GTEST_PROP(FileImage, HoldsTheSameBytesAsAVector, ()) {
         image.write(offset, bytes);
         if (!bytes.empty())
             model.resize(std::max<std::size_t>(model.size(), offset + bytes.size()));
-        std::copy(
-            bytes.begin(), bytes.end(),
-            bytes.empty() ? model.end() : model.begin() + static_cast<std::ptrdiff_t>(offset));
+        std::ranges::copy(bytes, bytes.empty()
+                                     ? model.end()
+                                     : model.begin() + static_cast<std::ptrdiff_t>(offset));
         RC_ASSERT(image.size() == model.size());
         RC_ASSERT(image.bytes() == model);
     }

@@ -40,7 +40,7 @@ template <class Predicate>
 void require_share(const std::vector<Fate>& all, Ratio share, Predicate is_hit) {
     const double p = static_cast<double>(share.ppm) / Ratio::one;
     const auto n = static_cast<double>(all.size());
-    const auto hits = static_cast<double>(std::count_if(all.begin(), all.end(), is_hit));
+    const auto hits = static_cast<double>(std::ranges::count_if(all, is_hit));
     RC_ASSERT(std::abs(hits - n * p) <= deviations * std::sqrt(n * p * (1 - p)) + 1e-6);
 }
 
@@ -90,9 +90,8 @@ double standard_error(double deviation) {
     return deviation / std::sqrt(static_cast<double>(message_count));
 }
 double share_above(const Latencies& drawn, double bound) {
-    const auto above = std::count_if(drawn.us.begin(), drawn.us.end(), [bound](std::int64_t us) {
-        return static_cast<double>(us) > bound;
-    });
+    const auto above = std::ranges::count_if(
+        drawn.us, [bound](std::int64_t us) { return static_cast<double>(us) > bound; });
     return static_cast<double>(above) / static_cast<double>(message_count);
 }
 

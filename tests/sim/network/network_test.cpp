@@ -44,7 +44,7 @@ double mean(const std::vector<std::int64_t>& values) {
 }
 
 std::size_t lost(const std::vector<Fate>& all) {
-    return static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const Fate& fate) {
+    return static_cast<std::size_t>(std::ranges::count_if(all, [](const Fate& fate) {
         return fate.outcome == Fate::Outcome::dropped && fate.cause == DropCause::loss;
     }));
 }
@@ -52,7 +52,7 @@ std::size_t lost(const std::vector<Fate>& all) {
 TEST(Network, LosesNothingAtZeroPercent) {
     const auto all = fates({}, 100'000);
     EXPECT_EQ(lost(all), 0U);
-    EXPECT_TRUE(std::all_of(all.begin(), all.end(), [](const Fate& fate) {
+    EXPECT_TRUE(std::ranges::all_of(all, [](const Fate& fate) {
         return fate.outcome == Fate::Outcome::delivered && fate.copies == 1;
     }));
 }
@@ -76,8 +76,7 @@ TEST(Network, DuplicatesTheConfiguredShare) {
     NetworkSettings settings;
     settings.duplicate = Ratio::percent(10);
     const auto all = fates(settings, 100'000);
-    const auto doubled =
-        std::count_if(all.begin(), all.end(), [](const Fate& fate) { return fate.copies == 2; });
+    const auto doubled = std::ranges::count(all, 2, &Fate::copies);
     EXPECT_GT(doubled, 9'525);
     EXPECT_LT(doubled, 10'475);
 }
@@ -95,10 +94,10 @@ TEST(Network, ACopyArrivesAfterTheOriginalWithItsOwnLatency) {
 
 TEST(Network, UniformLatencyFillsItsRange) {
     const auto all = latencies({}, 100'000);
-    EXPECT_EQ(*std::min_element(all.begin(), all.end()), 1'000);
-    EXPECT_EQ(*std::max_element(all.begin(), all.end()), 5'000);
+    EXPECT_EQ(*std::ranges::min_element(all), 1'000);
+    EXPECT_EQ(*std::ranges::max_element(all), 5'000);
     EXPECT_NEAR(mean(all), 3'000, 20);  // standard deviation of the mean: 3.7
-    const auto below = std::count_if(all.begin(), all.end(), [](auto us) { return us < 2'000; });
+    const auto below = std::ranges::count_if(all, [](auto us) { return us < 2'000; });
     EXPECT_NEAR(static_cast<double>(below), 25'000, 700);
 }
 
@@ -107,12 +106,11 @@ TEST(Network, ExponentialLatencyHasTheRightMeanTailAndCap) {
     NetworkSettings settings;
     settings.distribution = Distribution::exponential;
     const auto all = latencies(settings, 100'000);
-    EXPECT_GE(*std::min_element(all.begin(), all.end()), 1'000);
-    EXPECT_LE(*std::max_element(all.begin(), all.end()), 41'000);
-    EXPECT_GT(*std::max_element(all.begin(), all.end()), 15'000);
+    EXPECT_GE(*std::ranges::min_element(all), 1'000);
+    EXPECT_LE(*std::ranges::max_element(all), 41'000);
+    EXPECT_GT(*std::ranges::max_element(all), 15'000);
     EXPECT_NEAR(mean(all), 3'000, 40);
-    const auto long_ones =
-        std::count_if(all.begin(), all.end(), [](auto us) { return us > 3'000; });
+    const auto long_ones = std::ranges::count_if(all, [](auto us) { return us > 3'000; });
     EXPECT_NEAR(static_cast<double>(long_ones), 36'788, 800);
 }
 

@@ -53,11 +53,11 @@ RC_GTEST_PROP(TraceBinary, ReadsAnyTraceOneChunkAtATime, ()) {
     joined.records.clear();
     joined.facts.clear();
     while (!parts->is_done()) {
-        RC_ASSERT(!parts->read_next().has_value());
+        RC_ASSERT(parts->read_next().has_value());
         const Trace& part = parts->so_far().trace;
         RC_ASSERT(part.records.size() <= events);
-        joined.records.insert(joined.records.end(), part.records.begin(), part.records.end());
-        joined.facts.insert(joined.facts.end(), part.facts.begin(), part.facts.end());
+        joined.records.append_range(part.records);
+        joined.facts.append_range(part.facts);
         joined.details = part.details;
         joined.texts = part.texts;
     }

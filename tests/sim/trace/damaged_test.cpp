@@ -22,7 +22,7 @@ namespace {
 bool is_refused_in_parts(ByteView bytes) {
     const auto parts = parts_of_binary(bytes, "x.trace");
     while (!parts->is_done())
-        if (parts->read_next()) return true;
+        if (!parts->read_next()) return true;
     return false;
 }
 
@@ -48,8 +48,7 @@ TEST(DamagedTrace, RefusesAFileThatIsCutOffAnywhere) {
     const Bytes bytes = to_binary(small_trace(), 4);
     for (std::size_t size = 0; size < bytes.size(); ++size) {
         const std::string error = error_reading(ByteView(bytes).first(size));
-        ASSERT_NE(error.find("the trace is cut off"), std::string::npos)
-            << "at byte " << size << ": " << error;
+        ASSERT_TRUE(error.contains("the trace is cut off")) << "at byte " << size << ": " << error;
     }
 }
 
@@ -131,8 +130,8 @@ TEST(DamagedTrace, RefusesAChunkThatClaimsToExpandTooMuch) {
     const std::size_t entry = bytes.size() - trace_tail_size - directory_entry_size;
     put_u32(bytes, entry + 12, 0xFFFFFFF0U);
     sign_directory(bytes);
-    EXPECT_NE(error_reading(bytes).find("is corrupt: it does not inflate to 4294967280 bytes"),
-              std::string::npos)
+    EXPECT_TRUE(
+        error_reading(bytes).contains("is corrupt: it does not inflate to 4294967280 bytes"))
         << error_reading(bytes);
 }
 
@@ -141,8 +140,7 @@ TEST(DamagedTrace, RefusesADirectoryWithCountsThatAreTooLarge) {
         Bytes bytes = to_binary(small_trace());
         put_u32(bytes, bytes.size() - trace_tail_size - directory_entry_size + field, 60'000);
         sign_directory(bytes);
-        EXPECT_NE(error_reading(bytes).find("its columns do not add up to the chunk"),
-                  std::string::npos)
+        EXPECT_TRUE(error_reading(bytes).contains("its columns do not add up to the chunk"))
             << error_reading(bytes);
     }
     Bytes bytes = to_binary(small_trace());
@@ -160,8 +158,7 @@ TEST(LargeTrace, IsRefusedByWhatItsDirectoryClaims) {
         Bytes bytes = to_binary(small_trace(), 5);
         put_u32(bytes, bytes.size() - trace_tail_size - directory_entry_size + field, 0xFFFFFFFFU);
         sign_directory(bytes);
-        EXPECT_NE(error_reading(bytes).find(std::string("exceeds the limit of ") + limit),
-                  std::string::npos)
+        EXPECT_TRUE(error_reading(bytes).contains(std::string("exceeds the limit of ") + limit))
             << error_reading(bytes);
     }
 }
@@ -171,9 +168,8 @@ TEST(LargeTrace, IsRefusedByItsHeaderOrALongLine) {
     const auto claiming = [](std::uint64_t events) {
         return header_json(TraceHeader{small_trace(), events}) + "\n";
     };
-    EXPECT_NE(error(claiming(most_trace_events)).find("cut off"), std::string::npos);
-    EXPECT_NE(error(claiming(most_trace_events + 1)).find("limit of 100 million events"),
-              std::string::npos);
+    EXPECT_TRUE(error(claiming(most_trace_events)).contains("cut off"));
+    EXPECT_TRUE(error(claiming(most_trace_events + 1)).contains("limit of 100 million events"));
     const std::string line(longest_trace_line + 1, '[');
     EXPECT_EQ(error(claiming(1) + line).find("x:2: this trace exceeds the limit of 64 MiB"), 0U);
     EXPECT_EQ(error(line).find("x:1: this trace exceeds the limit of 64 MiB"), 0U);
@@ -193,7 +189,7 @@ TEST(LargeTrace, IsRefusedIfItsTextsExpandTooMuch) {
         trace.records.push_back({.seq = seq, .kind = Kind::boot});
         trace.texts.emplace_back(seq, kept);
     }
-    EXPECT_NE(error_reading(to_binary(trace)).find("limit of 16 GiB of texts"), std::string::npos);
+    EXPECT_TRUE(error_reading(to_binary(trace)).contains("limit of 16 GiB of texts"));
 }
 
 TEST(TraceFile, MayBeSavedByAnEditor) {
@@ -204,8 +200,7 @@ TEST(TraceFile, MayBeSavedByAnEditor) {
     ASSERT_TRUE(read) << error_of(read);
     EXPECT_EQ(difference(read.value(), small_trace()), "");
     EXPECT_EQ(error_of(read_trace(as_bytes(text + "?\n"), "x")),
-              fmt::format("x:{}: this line is not JSON\n",
-                          std::count(text.begin(), text.end(), '\n') + 1));
+              fmt::format("x:{}: this line is not JSON\n", std::ranges::count(text, '\n') + 1));
 }
 
 TEST(DamagedTrace, RefusesAStateThatContradictsTheChunksBefore) {

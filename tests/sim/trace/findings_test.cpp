@@ -86,8 +86,7 @@ TEST(OldFindings, NameTheWrongAnswer) {
         EXPECT_EQ(first.verdict, "not linearizable");
         ASSERT_EQ(first.operations.size(), 1U) << name;
         const std::string answer(trace.text_of(first.event));
-        EXPECT_NE(first.sentence.find("returned \"" + answer + "\" at " + to_text(first.at)),
-                  std::string::npos)
+        EXPECT_TRUE(first.sentence.contains("returned \"" + answer + "\" at " + to_text(first.at)))
             << first.sentence;
     }
 }

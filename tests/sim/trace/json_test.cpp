@@ -38,7 +38,7 @@ TEST(TraceJson, IsQuotedCorrectlyInTheManual) {
     for (std::string line; std::getline(page, line);) {
         if (!line.starts_with("{\"seq\"")) continue;
         ++quotes;
-        EXPECT_NE(text.find("\n" + line + "\n"), std::string::npos) << line;
+        EXPECT_TRUE(text.contains("\n" + line + "\n")) << line;
     }
     EXPECT_GE(quotes, 2);
 }
@@ -85,7 +85,7 @@ TEST(TraceJson, RefusesAFileThatIsCutOffAnywhere) {
         const Result<Trace> result = from_jsonl(text.substr(0, size), "x.jsonl");
         ASSERT_FALSE(result) << "cut off at byte " << size;
         if (size > text.find('\n')) {
-            EXPECT_NE(error_of(result).find("cut off"), std::string::npos) << error_of(result);
+            EXPECT_TRUE(error_of(result).contains("cut off")) << error_of(result);
         }
     }
 }

@@ -114,9 +114,8 @@ TEST(ProcessFault, NewEventsDoNotOvertakeWaitingOnes) {
     WorldHarness harness(steady());
     harness.add_nodes(2);
     harness.at(time_at(milliseconds(9)), [&] { harness.send(n2, n1, "late"); });
-    harness.at(time_at(milliseconds(10)), [&] {
-        harness.world().inject(OnMachines{only_n1, Resume{}});
-    });
+    harness.at(time_at(milliseconds(10)),
+               [&] { harness.world().inject(OnMachines{only_n1, Resume{}}); });
     harness.world().inject(OnMachines{only_n1, Pause{}});
     harness.send(n2, n1, "early");
     harness.send(n2, n1, "earlier than late");

@@ -105,7 +105,7 @@ TEST(EtcdReport, LeavesOutWhatProvesNothing) {
     const std::string all = operation(1, 2, R"({"Type":"defragment"})", R"({"Revision":1})") +
                             operation(3, 4, stale, found(pair("x", "1", 2))) +
                             operation(5, 6, range_of("x"), lost);
-    EXPECT_NE(listing(all).find("no operations"), std::string::npos) << listing(all);
+    EXPECT_TRUE(listing(all).contains("no operations")) << listing(all);
     EXPECT_EQ(listing(all + operation(7, 8, txn("null", "[" + put_part("x", "1") + "]"), lost)),
               "c1's put of \"1\" to x -> 0 none\n");
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 
 #include "sim/base/check.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
@@ -52,10 +53,10 @@ bool read_stale_value(const LoggedOperations& all, Operation& victim) {
                operation.response.outcome == Outcome::ok;
     };
     if (!is_read(victim)) return false;
-    for (auto old = all.rbegin(); old != all.rend(); ++old) {
-        if (old->return_position > victim.call_position || !is_read(*old)) continue;
-        if (!is_out_of_reach(all, victim, old->response.value)) continue;
-        victim.response = old->response;
+    for (const auto& old : std::views::reverse(all)) {
+        if (old.return_position > victim.call_position || !is_read(old)) continue;
+        if (!is_out_of_reach(all, victim, old.response.value)) continue;
+        victim.response = old.response;
         return true;
     }
     return false;
@@ -70,7 +71,7 @@ bool swap_absent_value(const LoggedOperations& all, Operation& victim) {
         return old.return_position < victim.call_position &&
                may_leave(old, victim.request.expected);
     };
-    if (std::none_of(all.begin(), all.end(), has_written_it)) return false;
+    if (std::ranges::none_of(all, has_written_it)) return false;
     victim.response.outcome = Outcome::ok;
     return true;
 }

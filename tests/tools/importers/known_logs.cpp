@@ -21,7 +21,7 @@ std::map<std::string, KnownLog> rows_of_verdicts(const std::string& readme) {
     std::istringstream lines(readme);
     for (std::string line; std::getline(lines, line);) {
         if (!line.starts_with('|')) continue;
-        std::replace(line.begin(), line.end(), '|', ' ');
+        std::ranges::replace(line, '|', ' ');
         KnownLog log;
         std::string verdict;
         std::istringstream(line) >> log.name >> log.operations >> verdict;
@@ -57,8 +57,7 @@ Result<std::vector<KnownLog>> known_logs_in(const std::string& folder) {
     }
     if (!rows.empty()) return error("the folder lacks " + rows.begin()->first);
     if (logs.empty()) return error("the folder has no history");
-    std::sort(logs.begin(), logs.end(),
-              [](const KnownLog& a, const KnownLog& b) { return a.name < b.name; });
+    std::ranges::sort(logs, {}, &KnownLog::name);
     return logs;
 }
 
@@ -70,11 +69,11 @@ Result<std::vector<KnownLog>> recorded_logs() {
 
 History history_of(const KnownLog& log) {
     const Result<Log> read = read_log(log.text, log.name);
-    CHECK(read.is_ok(), "{}", to_text(read.errors().front()));
+    CHECK(read.has_value(), "{}", to_text(read.errors().front()));
     const std::optional<StoreModel> model = suggested_store_model(read.value());
     CHECK(model.has_value(), "{} is not the history of a store", log.name);
     const Result<History> history = store_history(read.value(), *model);
-    CHECK(history.is_ok(), "{}", to_text(history.errors().front()));
+    CHECK(history.has_value(), "{}", to_text(history.errors().front()));
     return history.value();
 }
 

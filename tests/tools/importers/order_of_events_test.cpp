@@ -88,7 +88,7 @@ TEST(OrderOfEvents, IsRefusedIfAnOperationEndsBeforeItsCall) {
     EXPECT_TRUE(mentions(error_of(put(50, 0, "1") + ok(40, 0)),
                          {"h:2:1:", "process 0 ends, but was never called", "order of the times"}));
     // If the lines are in order, the message says nothing about times.
-    EXPECT_EQ(error_of(put(10, 0, "1") + ok(20, 1)).find("order of the times"), std::string::npos);
+    EXPECT_FALSE(error_of(put(10, 0, "1") + ok(20, 1)).contains("order of the times"));
 }
 
 TEST(OrderOfEvents, OfAJepsenFileComesFromNanoseconds) {

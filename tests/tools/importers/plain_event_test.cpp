@@ -98,7 +98,7 @@ TEST(PlainEvent, AgreesWithTheGeneralReader) {
         }
         const std::string result = result_of(usual);
         EXPECT_EQ(result, result_of(unusual)) << usual;
-        read += result.find('\n') != std::string::npos ? 1 : 0;
+        read += result.contains('\n') ? 1 : 0;
     }
     EXPECT_GT(plain, scaled(3'000));
     EXPECT_GT(read, scaled(2'000));

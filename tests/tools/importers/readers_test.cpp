@@ -306,10 +306,10 @@ TEST(Readers, RejectAReadWhoseAnswerIsCutOff) {
 }
 
 TEST(Readers, RejectValuesThatAreNestedTooDeeply) {
-    EXPECT_NE(error_of(std::string(100'000, '[')).find("nested too deeply"), std::string::npos);
+    EXPECT_TRUE(error_of(std::string(100'000, '[')).contains("nested too deeply"));
     std::string ignored = "[";
     for (int i = 0; i < 100'000; ++i) ignored += "#_";
-    EXPECT_NE(error_of(ignored).find("nested too deeply"), std::string::npos);
+    EXPECT_TRUE(error_of(ignored).contains("nested too deeply"));
 }
 
 TEST(Readers, AllowOverlappingOperationsOfAProcessOnlyWithIds) {

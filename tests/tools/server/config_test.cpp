@@ -150,9 +150,9 @@ TEST(Config, ReadsWhatEditorsSaveOrNamesTheCause) {
                                       {"heartbeat: “5ms”", "smart quotes"},
                                       {"\u00A0\u00A0- {id: 2}", "no-break space"},
                                       {"heartbeat:\u00A05ms", "no-break space"}})
-        EXPECT_NE(error_in(smallest + line + "\n").find(cause), std::string::npos) << line;
-    EXPECT_NE(error_in("name:\u00A0a\nservers: []\n").find("the line before has a no-break space"),
-              std::string::npos);
+        EXPECT_TRUE(error_in(smallest + line + "\n").contains(cause)) << line;
+    EXPECT_TRUE(
+        error_in("name:\u00A0a\nservers: []\n").contains("the line before has a no-break space"));
 }
 
 std::uint64_t entries_until_due(NodeId server, std::uint64_t entry_size, std::uint64_t store_size) {

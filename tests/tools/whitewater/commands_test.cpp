@@ -52,7 +52,7 @@ TEST(Commands, RefuseOptionsThatAreNotNumbersAndUnknownNodes) {
     starts(error(trace_command, {trace, "--to", "mermaid", "--most=-1"}), "--most: '-1' ");
     const std::string strangers = error(show_command, {trace, "--node", "n3,n4,c2"});
     starts(strangers, trace + ": n4 ");
-    EXPECT_NE(strangers.find("\n" + trace + ": c2 "), std::string::npos) << strangers;
+    EXPECT_TRUE(strangers.contains("\n" + trace + ": c2 ")) << strangers;
 }
 
 TEST(Commands, PrintWarningsAndGoOn) {
@@ -64,19 +64,18 @@ TEST(Commands, PrintWarningsAndGoOn) {
           result_of(explore_command,
                     {file, "--seeds", "1..2", "--for", "5 m", "--out", temporary_file("out")})}) {
         EXPECT_EQ(result.code, 0) << result.err;
-        EXPECT_NE(result.err.find(file + ":3:11: warning: '#'"), std::string::npos) << result.err;
-        EXPECT_NE(result.err.find(file + ":4:29: warning: no op"), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains(file + ":3:11: warning: '#'")) << result.err;
+        EXPECT_TRUE(result.err.contains(file + ":4:29: warning: no op")) << result.err;
     }
-    EXPECT_NE(result_of(run_command, {file, "--set", "mutation=no_dedup#x"}).err.find("a comment"),
-              std::string::npos);
+    EXPECT_TRUE(
+        result_of(run_command, {file, "--set", "mutation=no_dedup#x"}).err.contains("a comment"));
 }
 
 TEST(Commands, SayThatOneNumberIsOneSeed) {
     const std::string file = on_disk(lossy_run);
     const CommandResult one = result_of(run_command, {file, "--seeds", "1000"});
     EXPECT_EQ(one.out, result_of(run_command, {file, "--seed", "1000"}).out);
-    EXPECT_NE(one.err.find("only seed 1000; for 1000 seeds, write --seeds 1..1000"),
-              std::string::npos);
+    EXPECT_TRUE(one.err.contains("only seed 1000; for 1000 seeds, write --seeds 1..1000"));
     EXPECT_EQ(result_of(run_command, {file, "--seed", "7"}).err, "");
     EXPECT_EQ(result_of(run_command, {file, "--seeds", "7..7"}).err, "");
 }
@@ -90,7 +89,7 @@ TEST(Commands, RefuseSeedsThatMakeNoSense) {
     for (const auto& [words, message] : mistakes) {
         const CommandResult result = result_of(run_command, words);
         EXPECT_EQ(result.code, 2) << result.out;
-        EXPECT_NE(result.err.find(message), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains(message)) << result.err;
     }
 }
 
@@ -98,7 +97,7 @@ TEST(Commands, RefuseAnEndlessScenario) {
     for (const auto command : {run_command, format_command, explore_command}) {
         const CommandResult result = result_of(command, {"/dev/zero"});
         EXPECT_EQ(result.code, 2);
-        EXPECT_NE(result.err.find("not UTF-8 text"), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains("not UTF-8 text")) << result.err;
     }
 }
 
@@ -111,17 +110,17 @@ TEST(Commands, SkipLitterInAFolderOfScenarios) {
     const CommandResult result = result_of(format_command, {folder});
     EXPECT_EQ(result.code, 0) << result.err;
     EXPECT_EQ(result.out, "heal\n");
-    EXPECT_NE(result.err.find("skipped " + folder + "/._a.scenario"), std::string::npos);
+    EXPECT_TRUE(result.err.contains("skipped " + folder + "/._a.scenario"));
 }
 
 TEST(Commands, JunitHasOnlyCharactersThatXmlAllows) {
     // U+FFFE, U+FFFF, a surrogate, control characters, and a byte that isn't UTF-8
-    for (const std::string bad : {"\xEF\xBF\xBE", "\xEF\xBF\xBF", "\xED\xA0\x80", "\x01", "\x0B",
-                                  "\xFF", "<b", "&b"}) {
+    for (const std::string bad :
+         {"\xEF\xBF\xBE", "\xEF\xBF\xBF", "\xED\xA0\x80", "\x01", "\x0B", "\xFF", "<b", "&b"}) {
         JunitCase test;
         test.outcome = JunitCase::Outcome::failed;
         test.name = test.type = test.message = test.details = "a" + bad;
-        EXPECT_EQ(junit_text("a" + bad, {test}).find(bad), std::string::npos);
+        EXPECT_FALSE(junit_text("a" + bad, {test}).contains(bad));
     }
 }
 
@@ -134,16 +133,16 @@ TEST(Commands, JunitEscapesQuotesInAttributesAndTheEndOfASectionInText) {
 TEST(Commands, RunEscapesControlCharacters) {
     const CommandResult result = result_of(run_command, {on_disk(mistaken)});
     EXPECT_EQ(result.code, 5) << result.err;
-    EXPECT_NE(result.out.find("\\x1b[2J"), std::string::npos) << result.err;
-    EXPECT_EQ((result.out + result.err).find('\x1B'), std::string::npos) << result.err;
+    EXPECT_TRUE(result.out.contains("\\x1b[2J")) << result.err;
+    EXPECT_FALSE((result.out + result.err).contains('\x1B')) << result.err;
 }
 
 TEST(Commands, RunEndsWhenTheEventsRunOut) {
     const std::string file = on_disk("nodes 3\n\nwait 500s\n");
     const CommandResult result = result_of(run_command, {file, "--max-events", "1000"});
     EXPECT_EQ(result.code, 8) << result.out;
-    EXPECT_NE(result.out.find("1000 events"), std::string::npos) << result.out;
-    EXPECT_NE(result.out.find("--seed 1 --max-events 1000\n"), std::string::npos) << result.out;
+    EXPECT_TRUE(result.out.contains("1000 events")) << result.out;
+    EXPECT_TRUE(result.out.contains("--seed 1 --max-events 1000\n")) << result.out;
     EXPECT_EQ(result_of(run_command, {file, "--max-events", "0"}).code, 2);
     EXPECT_EQ(result_of(run_command, {file, "--max-events", "many"}).code, 2);
 }
@@ -153,10 +152,10 @@ TEST(Commands, RunRepeatsAllOptionsThatMatterInItsReproduction) {
     const CommandResult result =
         result_of(run_command, {file, "--seeds", "7..9", "--twice", "--strict", "--known", "a b",
                                 "--set", "nodes=5", "--set", "inert=crash", "--quiet"});
-    EXPECT_NE(result.out.find("reproduce with\n  whitewater run " + file +
-                              " --seed 7 --set nodes=5 --set inert=crash --known 'a b' --strict "
-                              "--twice\n"),
-              std::string::npos)
+    EXPECT_TRUE(
+        result.out.contains("reproduce with\n  whitewater run " + file +
+                            " --seed 7 --set nodes=5 --set inert=crash --known 'a b' --strict "
+                            "--twice\n"))
         << result.out;
 }
 
@@ -179,7 +178,7 @@ TEST(Commands, RunAddsTheExplanationToItsJson) {
         EXPECT_LE(step["events"].front().get<std::uint64_t>(), run["events"].get<std::uint64_t>());
     }
     EXPECT_GE(explained, 1U);
-    EXPECT_EQ(result.err.find("how it happened"), std::string::npos);
+    EXPECT_FALSE(result.err.contains("how it happened"));
 }
 
 TEST(Commands, CheckReportsAFailureThatOnlyTheRunCouldDetect) {
@@ -188,9 +187,9 @@ TEST(Commands, CheckReportsAFailureThatOnlyTheRunCouldDetect) {
                        "expect n2 is leader\n"));
     const CommandResult result = result_of(check_command, {trace});
     EXPECT_EQ(result.code, 5) << result.err;
-    EXPECT_NE(result.out.find("\n  expectation: expect: "), std::string::npos) << result.out;
+    EXPECT_TRUE(result.out.contains("\n  expectation: expect: ")) << result.out;
     const std::string sound = traced(on_disk("nodes 3\n\nawait leader within 5s\n"));
-    EXPECT_EQ(result_of(check_command, {sound}).out.find("failed"), std::string::npos);
+    EXPECT_FALSE(result_of(check_command, {sound}).out.contains("failed"));
 }
 
 TEST(Commands, CheckPrintsTheSameFindingsAsTextAndJson) {
@@ -209,7 +208,7 @@ TEST(Commands, CheckPrintsTheSameFindingsAsTextAndJson) {
     for (const json& finding : line["findings"]) {
         std::set<std::string>& sentences = printed[finding["id"].get<std::string>()];
         const auto sentence = finding["sentence"].get<std::string>();
-        if (words.out.find(sentence) != std::string::npos) sentences.insert(sentence);
+        if (words.out.contains(sentence)) sentences.insert(sentence);
     }
     for (const auto& [id, sentences] : printed) EXPECT_EQ(sentences.size(), 1U) << id;
     EXPECT_FALSE(line["explanation"].empty());
@@ -226,7 +225,7 @@ TEST(Commands, CheckCallsATraceWithoutEventsVacuous) {
     write_bytes(file, sim::to_binary(trace));
     const CommandResult result = result_of(check_command, {file});
     EXPECT_EQ(result.code, 7);
-    EXPECT_NE(result.out.find("no events"), std::string::npos) << result.out;
+    EXPECT_TRUE(result.out.contains("no events")) << result.out;
 }
 
 }  // namespace

@@ -99,9 +99,8 @@ TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {
     const std::string hostile = "</script><script>alert(1)</script><!-- {{whitewater trace}} \xFF";
     const std::string harmless = replay_page(trace_with("x"), report_with("x"));
     const std::string page = replay_page(trace_with(hostile), report_with(hostile));
-    EXPECT_EQ(page.find("alert(1)</script>"), std::string::npos);
-    EXPECT_EQ(std::count(page.begin(), page.end(), '<'),
-              std::count(harmless.begin(), harmless.end(), '<'));
+    EXPECT_FALSE(page.contains("alert(1)</script>"));
+    EXPECT_EQ(std::ranges::count(page, '<'), std::ranges::count(harmless, '<'));
     const auto json = nlohmann::json::parse(contents_of(page, "story"));
     EXPECT_EQ(json["findings"][0]["sentence"].get<std::string>().substr(0, 9), "</script>");
     EXPECT_EQ(contents_of(page, "trace"), base64(as_text(ByteView(trace_with(hostile)))));
@@ -109,8 +108,8 @@ TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {
 
 TEST(ReplayPage, IsAscii) {
     const std::string page = replay_page(trace_with("\xE2\x9C\x93"), report_with("\xE2\x9C\x93"));
-    EXPECT_TRUE(std::all_of(page.begin(), page.end(),
-                            [](char c) { return static_cast<unsigned char>(c) < 0x80; }));
+    EXPECT_TRUE(
+        std::ranges::all_of(page, [](char c) { return static_cast<unsigned char>(c) < 0x80; }));
 }
 
 }  // namespace

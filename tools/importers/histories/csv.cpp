@@ -294,8 +294,7 @@ std::optional<CsvRows> find_table(std::string_view text, const Renamings& renami
 
 // Returns false for a blank row, and for a repeated header, as in files that were joined.
 bool is_record(const std::vector<Datum>& row, const std::vector<Datum>& names) {
-    return !std::equal(row.begin(), row.end(), names.begin(), names.end(), is_same_value) &&
-           !std::all_of(row.begin(), row.end(), is_blank);
+    return !std::ranges::equal(row, names, is_same_value) && !std::ranges::all_of(row, is_blank);
 }
 
 // Returns the layout of the table at whose header the cursor stands, or nullopt if it has no space.
@@ -331,8 +330,7 @@ bool is_csv_history(std::string_view text, const Renamings& renamings) {
 // `builder`. Returns the first mistake.
 //
 // REQUIRES: is_csv_history() is true for the text.
-std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
-                                   HistoryConventions& dialect) {
+Result<void> read_csv(std::string_view text, LogBuilder& builder, HistoryConventions& dialect) {
     CsvRows rows = *find_table(text, dialect.renamings, *builder.log().store);
     builder.log().style = "csv";
     rows.line += builder.lines_before();
@@ -357,7 +355,7 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
         if (!is_record(row, names)) continue;
         // An open quote makes its row swallow all further lines.
         const bool is_long_last_row = rows.text.empty() && rows.line > row[0].line + 1;
-        if (is_long_last_row && std::count(text.begin(), text.end(), '"') % 2 == 1)
+        if (is_long_last_row && std::ranges::count(text, '"') % 2 == 1)
             return builder.wrong(row.back(), "this quote is never closed");
         if (row.size() != names.size())
             return builder.wrong(row[0], fmt::format("the header has {} cells, but this row has {}",
@@ -367,9 +365,9 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
             dialect.has_spaces |= !spaced.empty();
             if (dialect.keeps_spaces) reader.replace_data(std::move(spaced));
         }
-        if (auto problem = reader.take(map_of_row(names, row, memory))) return problem;
+        if (auto done = reader.take(map_of_row(names, row, memory)); !done) return done;
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace whitewater::linearizability

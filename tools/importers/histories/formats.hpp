@@ -34,16 +34,12 @@ Result<Log> read_logs(std::vector<NamedText> files, std::optional<Format> format
 // Returns true if one of the first lines is the header of a table with a column of operations.
 bool is_csv_history(std::string_view text, const Renamings& renamings);
 
-// Each function adds the events of one format. It returns nullopt, or the first error.
-std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
-                                   HistoryConventions& dialect);
-std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
-                                    HistoryConventions& dialect);
-std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
-                                    const Renamings& renamings);
-std::optional<Diagnostic> read_etcd_log(std::string_view text, LogBuilder& builder);
-std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
-                                           LogBuilder& builder);
+// Each function adds the events of one format. It stops at the first error.
+Result<void> read_csv(std::string_view text, LogBuilder& builder, HistoryConventions& dialect);
+Result<void> read_json(std::string_view text, LogBuilder& builder, HistoryConventions& dialect);
+Result<void> read_maps(std::string_view text, LogBuilder& builder, const Renamings& renamings);
+Result<void> read_etcd_log(std::string_view text, LogBuilder& builder);
+Result<void> read_etcd_report(const std::vector<NamedText>& files, LogBuilder& builder);
 
 // Reads a line such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"x","v":"1"} without
 // building a map. Returns false for every line that is unusual: one with escapes, nested
@@ -57,10 +53,10 @@ bool read_plain_event(std::string_view line, int number, DataStore& store, Logge
 bool is_history_txt(std::string_view line);
 
 // Returns the parser's error, or leaves the last event out if the text ends within it.
-inline std::optional<Diagnostic> error_unless_cut_off(const DataParser& parser,
-                                                      LogBuilder& builder) {
+inline Result<void> error_unless_cut_off(const DataParser& parser, LogBuilder& builder) {
     const std::optional<Diagnostic> error = parser.error(builder.log().file);
-    return error && parser.is_cut_off() ? builder.cut_off(*error) : error;
+    if (!error) return {};
+    return parser.is_cut_off() ? builder.cut_off(*error) : *error;
 }
 
 // Returns true if nothing follows this line of `text`, not even the end of a line.
@@ -70,14 +66,14 @@ inline bool is_unfinished_line(std::string_view line, std::string_view text) {
 
 // Calls take(line, number) for each line that is not blank, until it returns an error.
 template <class Take>
-std::optional<Diagnostic> for_each_line(std::string_view text, Take take) {
+Result<void> for_each_line(std::string_view text, Take take) {
     for (int number = 1; !text.empty(); ++number) {
         std::string_view line = without_byte_order_mark(take_line(text));  // of joined files
         while (line.ends_with('\r')) line.remove_suffix(1);
-        if (std::all_of(line.begin(), line.end(), is_space)) continue;
-        if (std::optional<Diagnostic> problem = take(line, number)) return problem;
+        if (std::ranges::all_of(line, is_space)) continue;
+        if (auto done = take(line, number); !done) return done;
     }
-    return std::nullopt;
+    return {};
 }
 
 // Interprets the events of Jepsen's histories, in EDN, JSON, and the lines of its logs.
@@ -95,8 +91,8 @@ std::string_view name_in(const Datum& datum, LogBuilder& builder);
 // `disturbance` if the process is the nemesis, or has a name and calls nothing that a model knows.
 //
 // REQUIRES: `event.f` and `event.line` are set.
-std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& process,
-                                                LogBuilder& builder, LoggedEvent& event);
+Result<void> take_type_and_process(const Datum& type, const Datum& process, LogBuilder& builder,
+                                   LoggedEvent& event);
 
 // Returns true for a value such as [[:r 1 nil] [:append 2 3]].
 bool is_transaction(const Datum& value);

@@ -79,7 +79,7 @@ std::optional<std::uint32_t> LogBuilder::number_of_process(const Datum& process)
 
 void LogBuilder::begin_file(const NamedText& file) {
     log_.parts.push_back({file.file, lines_until_next_file_});
-    const auto ends = static_cast<int>(std::count(file.text.begin(), file.text.end(), '\n'));
+    const auto ends = static_cast<int>(std::ranges::count(file.text, '\n'));
     lines_until_next_file_ += ends + (file.text.ends_with('\n') ? 0 : 1);
     last_index_ = -1;
 }
@@ -90,7 +90,7 @@ void LogBuilder::ignore(const Ignored& ignored, int line) {
     log_.omissions.note(ignored, place.file, place.line);
 }
 
-std::optional<Diagnostic> LogBuilder::cut_off(const Diagnostic& error) {
+Result<void> LogBuilder::cut_off(const Diagnostic& error) {
     // The other files may go on, and show what the lost events did. So may earlier lines, if
     // an operation is written only when it ends.
     const bool is_one_of_several =
@@ -99,7 +99,7 @@ std::optional<Diagnostic> LogBuilder::cut_off(const Diagnostic& error) {
             "is incomplete, so this client's last writes may be missing"},
            error.place.line);
     cut_off_ = error;
-    return std::nullopt;
+    return {};
 }
 
 Diagnostic LogBuilder::why_empty() const {
@@ -120,18 +120,18 @@ void LogBuilder::note_time(const LoggedEvent& event) {
     latest_line_ = event.line;
 }
 
-std::optional<Diagnostic> LogBuilder::check_index(const Datum& index) {
-    if (index.kind != Datum::Kind::integer) return std::nullopt;
+Result<void> LogBuilder::check_index(const Datum& index) {
+    if (index.kind != Datum::Kind::integer) return {};
     if (index.integer <= last_index_)
         return wrong(index,
                      fmt::format("this event has :index {}, but the one before it has {}; sort "
                                  "the events by :index, because they have no :time",
                                  index.integer, last_index_));
     last_index_ = index.integer;
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Diagnostic> LogBuilder::add(const LoggedEvent& event) {
+Result<void> LogBuilder::add(const LoggedEvent& event) {
     const bool is_call = event.type == LoggedEvent::Type::invoke;
     if (is_call && ++calls_ > max_operations) return wrong(0, too_many_operations_text());
     note_time(event);
@@ -139,24 +139,23 @@ std::optional<Diagnostic> LogBuilder::add(const LoggedEvent& event) {
     collected_.push_back(event);
     LoggedEvent& kept = collected_.back();
     if (!event.has_time) std::tie(kept.time, kept.time_rest) = latest_time_;
-    if (scope_ == ProcessScope::all_files) return std::nullopt;
+    if (scope_ == ProcessScope::all_files) return {};
     const std::string& file = log_.parts.back().file;
     kept.process =
         processes_.number_of(fmt::format("{} of {}", processes_.name_of(event.process), file));
     if (!event.id.empty()) kept.id = log_.store->keep(fmt::format("{}:{}", file, event.id));
-    return log_.order == EventOrder::lines ? place(kept) : std::nullopt;
+    return log_.order == EventOrder::lines ? place(kept) : Result<void>();
 }
 
-std::optional<Diagnostic> LogBuilder::finish() {
+Result<void> LogBuilder::finish() {
     log_.has_times = latest_line_ > 0 && !line_without_time_;
-    std::optional<Diagnostic> problem;
-    if (log_.order == EventOrder::times) problem = place_by_time();
+    Result<void> placed = log_.order == EventOrder::times ? place_by_time() : Result<void>();
     processes_.renumber(log_);
     other_fields_.move_to(log_);
-    return problem;
+    return placed;
 }
 
-std::optional<Diagnostic> LogBuilder::place(const LoggedEvent& event) {
+Result<void> LogBuilder::place(const LoggedEvent& event) {
     if (log_.events >= 3 * max_operations) return wrong(event, "there are too many events");
     switch (event.type) {
         case LoggedEvent::Type::invoke:
@@ -171,7 +170,7 @@ std::optional<Diagnostic> LogBuilder::place(const LoggedEvent& event) {
             break;
     }
     log_.disturbances.push_back({std::string(event.f), log_.events++});
-    return std::nullopt;
+    return {};
 }
 
 // Returns the name by which an end finds its call.
@@ -218,7 +217,7 @@ std::optional<std::uint32_t> LogBuilder::called_operation(const LoggedEvent& eve
     return by_id_.find(event.id, log_.operations);
 }
 
-std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
+Result<void> LogBuilder::call(const LoggedEvent& event) {
     if (event.f.empty()) return wrong(event, "this call does not name its operation");
     const auto index = static_cast<std::uint32_t>(log_.operations.size());
     if (const auto earlier = called_operation(event))
@@ -248,10 +247,10 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.call_line = event.line;
     operation.call_column = event.column;
     if (!event.other_fields.empty()) note_other_fields(event, operation);
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending ending) {
+Result<void> LogBuilder::end(const LoggedEvent& event, Ending ending) {
     const auto open = called_operation(event);
     if (!open)
         return wrong(event, fmt::format("{} ends, but was never called{}", handle_of(event),
@@ -287,10 +286,10 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.end_column = event.column;
     if (event.id.empty()) open_[event.process].reset();
     if (!event.other_fields.empty()) note_other_fields(event, operation);
-    if (ending != Ending::ok) return std::nullopt;
+    if (ending != Ending::ok) return {};
     note_contradictions(event, operation);
     take_stated_values(event, operation);
-    return std::nullopt;
+    return {};
 }
 
 // Converts a time to microseconds. Jepsen and etcd write nanoseconds.

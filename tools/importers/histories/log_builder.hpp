@@ -130,8 +130,8 @@ class LogBuilder {
 
     void ignore(const Ignored& ignored, int line);
 
-    // Leaves out the event with this error, because the file ends within it. Returns nullopt.
-    std::optional<Diagnostic> cut_off(const Diagnostic& error);
+    // Leaves out the event with this error, because the file ends within it. Never fails.
+    Result<void> cut_off(const Diagnostic& error);
     // Returns the error for a log without operations.
     Diagnostic why_empty() const;
 
@@ -139,14 +139,14 @@ class LogBuilder {
     bool is_in_order_of_times() const { return !early_; }
 
     // Adds an event. Returns an error if it contradicts earlier ones.
-    std::optional<Diagnostic> add(const LoggedEvent& event);
+    Result<void> add(const LoggedEvent& event);
 
     // Returns an error if the event without a time has a smaller index than the one before it.
-    std::optional<Diagnostic> check_index(const Datum& index);
+    Result<void> check_index(const Datum& index);
 
     // Call this after the last event. Returns an error if the events have to be sorted but cannot
     // be, or if they contradict each other in the order of their times.
-    std::optional<Diagnostic> finish();
+    Result<void> finish();
 
     Diagnostic wrong(int line, std::string message) const {
         return {{log_.file, line, 0, 1}, std::move(message), ""};
@@ -166,17 +166,17 @@ class LogBuilder {
     };
 
     void note_time(const LoggedEvent& event);
-    std::optional<Diagnostic> place(const LoggedEvent& event);
-    std::optional<Diagnostic> call(const LoggedEvent& event);
-    std::optional<Diagnostic> end(const LoggedEvent& event, Ending ending);
+    Result<void> place(const LoggedEvent& event);
+    Result<void> call(const LoggedEvent& event);
+    Result<void> end(const LoggedEvent& event, Ending ending);
     std::optional<std::uint32_t> called_operation(const LoggedEvent& event) const;
     std::string handle_of(const LoggedEvent& event) const;
     void note_contradictions(const LoggedEvent& end, const Logged& operation);
     void take_flag_of_read(const StatedValue& flag, Logged& read);
     void take_stated_values(const LoggedEvent& end, Logged& operation);
     void note_other_fields(const LoggedEvent& event, const Logged& operation);
-    std::optional<Diagnostic> place_by_time();
-    std::optional<Diagnostic> place_simultaneous(std::vector<const LoggedEvent*> events);
+    Result<void> place_by_time();
+    Result<void> place_simultaneous(std::vector<const LoggedEvent*> events);
     void let_simultaneous_overlap();
     std::int64_t microseconds(const LoggedEvent& event) const;
     std::string_view time_text(const LoggedEvent& event) const;

@@ -45,7 +45,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     const Ignored harmless{Ignored::Kind::field, name};
     if (is_blank(value)) return harmless;
     const auto has_name = [name](const Known& candidate) { return candidate.field.name == name; };
-    auto known = std::find_if(known_.begin(), known_.end(), has_name);
+    auto known = std::ranges::find_if(known_, has_name);
     if (known == known_.end() && known_.size() == Omissions::max_names)
         return {harmless.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
     if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});

@@ -87,9 +87,8 @@ bool DataParser::is_cut_off() const {
     if (message_.empty() || event.ends_with('\n')) return false;
     constexpr std::size_t longest_escape = 6;
     const std::string_view rest = text_.substr(at_);
-    const bool is_in_escape =
-        rest.size() < longest_escape && !rest.contains('"') &&
-        text_.substr(at_ - std::min(at_, longest_escape)).find("\\u") != std::string_view::npos;
+    const bool is_in_escape = rest.size() < longest_escape && !rest.contains('"') &&
+                              text_.substr(at_ - std::min(at_, longest_escape)).contains("\\u");
     if (!is_at_end() && !is_in_escape) return false;
     // In EDN, a brace or a quote that is missing anywhere makes the rest of the text one event.
     return syntax_ == Syntax::json || !event.contains('\n') ||
@@ -151,7 +150,7 @@ bool DataParser::skip_any_blanks() {
 bool DataParser::skip_after_hash() {
     const std::size_t next = at_ + 1;
     if (next == text_.size()) return fail("something should follow '#'");
-    if (std::string_view("{(\"<#'").find(text_[next]) != std::string_view::npos) return false;
+    if (std::string_view("{(\"<#'").contains(text_[next])) return false;
     take();
     if (peek() == '_') {
         take();
@@ -369,7 +368,7 @@ bool DataParser::read_escape(std::string& text) {
         return true;
     }
     if (peek() != 'u') {
-        const bool is_known = literal_characters.find(peek()) != std::string_view::npos;
+        const bool is_known = literal_characters.contains(peek());
         if (!is_known && syntax_ == Syntax::json)
             return fail("only these characters may follow a backslash: \"\\/bfnrtu");
         // EDN keeps an unknown escape, such as a regular expression's \d.

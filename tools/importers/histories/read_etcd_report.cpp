@@ -71,7 +71,7 @@ struct FieldSearch {
             const Datum& name = datum.items[i];
             const Datum& value = datum.items[i + 1];
             const auto is_in = [&name](const auto& fields) {
-                return std::find(fields.begin(), fields.end(), name.text) != fields.end();
+                return std::ranges::contains(fields, name.text);
             };
             if (is_in(common_etcd_fields) || is_in(known)) {
                 in(value);
@@ -107,7 +107,6 @@ void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omi
     }
 }
 
-using Problem = std::optional<Diagnostic>;
 using Text = std::string_view;
 using OptionalText = std::optional<Text>;  // nullopt: the key is missing
 
@@ -148,7 +147,7 @@ class EtcdReport {
   public:
     explicit EtcdReport(LogBuilder& builder) : builder_(builder), store_(*builder.log().store) {}
 
-    Problem read(const NamedText& text) {
+    Result<void> read(const NamedText& text) {
         file_ = store_.keep(text.file);
         builder_.log().file = text.file;
         constexpr std::size_t usual_count = 1'000;
@@ -156,22 +155,22 @@ class EtcdReport {
         DataParser parser(text.text, Syntax::json, *scratch);
         std::size_t count = 0;
         for (Datum object; parser.next_event(object);) {
-            if (Problem problem = take(object)) return problem;
+            if (auto done = take(object); !done) return done;
             if (++count % usual_count == 0) *scratch = DataStore();
         }
         return error_unless_cut_off(parser, builder_);
     }
 
     // Adds the operations of all requests, once all keys and revisions are known.
-    Problem add_operations() {
+    Result<void> add_operations() {
         for (const EtcdRequest& request : requests_) {
             std::uint32_t count = 0;  // of its operations so far
             const auto add = [&](Text f, Text key, const Datum& argument, const Datum& result) {
                 return add_operation(request, count++, {f, key, argument, result});
             };
-            if (Problem problem = add_parts(request, add)) return problem;
+            if (auto done = add_parts(request, add); !done) return done;
         }
-        return std::nullopt;
+        return {};
     }
 
   private:
@@ -182,7 +181,7 @@ class EtcdReport {
         Datum result;
     };
 
-    Problem take(const Datum& object) {
+    Result<void> take(const Datum& object) {
         const Datum& input = at(object, "Input");
         const Datum& output = at(object, "Output");
         const Datum& called = at(object, "Call");
@@ -206,7 +205,7 @@ class EtcdReport {
         if (type == "range") {
             take_range(at(input, "Range"), at(output, "Range"), request);
         } else if (type == "txn") {
-            if (Problem problem = take_txn(at(input, "Txn"), output, request)) return problem;
+            if (auto done = take_txn(at(input, "Txn"), output, request); !done) return done;
         } else if (type == "leaseRevoke") {
             request.revoked_lease = at(at(input, "LeaseRevoke"), "LeaseID").integer;
         } else if (type != "leaseGrant" && type != "defragment" && type != "compact") {
@@ -214,12 +213,12 @@ class EtcdReport {
         }
         if (request.parts.empty() && request.revoked_lease == 0) return leave_out(type, object);
         requests_.push_back(std::move(request));
-        return std::nullopt;
+        return {};
     }
 
-    Problem leave_out(Text sort, const Datum& operation) {
+    Result<void> leave_out(Text sort, const Datum& operation) {
         builder_.ignore({Ignored::Kind::operation, sort}, operation.line);
-        return std::nullopt;
+        return {};
     }
 
     Diagnostic of_another_version(const Datum& request, const Datum& type) const {
@@ -270,7 +269,7 @@ class EtcdReport {
         if (is_latest && request.is_known) request.parts.push_back(range(asked, answer));
     }
 
-    Problem take_txn(const Datum& txn, const Datum& output, EtcdRequest& request) {
+    Result<void> take_txn(const Datum& txn, const Datum& output, EtcdRequest& request) {
         const bool is_known = request.is_known;
         const Datum& answer = at(output, "Txn");
         if (is_known && answer.kind != Datum::Kind::map)
@@ -293,7 +292,7 @@ class EtcdReport {
                 take_part(asked.items[i], result, at(output, "Revision").integer, request);
             }
         }
-        return std::nullopt;
+        return {};
     }
 
     void take_part(const Datum& asked, const Datum& result, std::int64_t revision,
@@ -337,35 +336,35 @@ class EtcdReport {
     }
 
     template <class Add>
-    Problem add_parts(const EtcdRequest& request, Add add) {
+    Result<void> add_parts(const EtcdRequest& request, Add add) {
         for (const Part& part : request.parts) {
-            Problem problem;
+            Result<void> done;
             if (part.kind == Part::Kind::get) {
-                problem = add_gets(part, add);
+                done = add_gets(part, add);
             } else if (part.kind == Part::Kind::remove) {
-                problem = add("remove", part.key, nothing, nothing);
+                done = add("remove", part.key, nothing, nothing);
             } else if (const auto held = expected(request, part.key)) {
                 const Datum pair[] = {datum_of(*held), datum_of(part.value)};
                 Datum argument;
                 argument.kind = Datum::Kind::list;
                 argument.items = store_.keep(Datum::Items(pair, 2));
-                problem = add("cas", part.key, argument, nothing);
+                done = add("cas", part.key, argument, nothing);
             } else {
-                problem = add("put", part.key, datum_of(part.value), nothing);
+                done = add("put", part.key, datum_of(part.value), nothing);
             }
-            if (problem) return problem;
+            if (!done) return done;
         }
-        if (request.revoked_lease == 0) return std::nullopt;
+        if (request.revoked_lease == 0) return {};
         // Nobody knows which keys still belonged to the lease.
         for (const Text key : leased_[request.revoked_lease])
-            if (Problem problem = add("remove", key, nothing, nothing)) return problem;
-        return std::nullopt;
+            if (auto done = add("remove", key, nothing, nothing); !done) return done;
+        return {};
     }
 
     // Adds a get for each key of the range. A key that was not found is missing. If the request
     // asked only for keys, their revisions may tell their values.
     template <class Add>
-    Problem add_gets(const Part& part, Add add) {
+    Result<void> add_gets(const Part& part, Add add) {
         std::map<Text, Text> found(part.found.begin(), part.found.end());
         std::set<Text> without_value;
         for (const auto& revision : part.revisions) {
@@ -384,12 +383,13 @@ class EtcdReport {
             if (value == found.end() && (!part.is_whole || without_value.contains(*key))) continue;
             const Datum result =
                 datum_of(value == found.end() ? OptionalText() : OptionalText(value->second));
-            if (Problem problem = add("get", *key, nothing, result)) return problem;
+            if (auto done = add("get", *key, nothing, result); !done) return done;
         }
-        return std::nullopt;
+        return {};
     }
 
-    Problem add_operation(const EtcdRequest& request, std::uint32_t number, const Single& single) {
+    Result<void> add_operation(const EtcdRequest& request, std::uint32_t number,
+                               const Single& single) {
         LoggedEvent event;
         event.id =
             store_.keep(number == 0 ? fmt::format("{}:{}", request.file, request.line)
@@ -403,7 +403,7 @@ class EtcdReport {
         event.time = request.called;
         event.has_time = true;
         event.line = request.line;
-        if (Problem problem = builder_.add(event)) return problem;
+        if (auto done = builder_.add(event); !done) return done;
         const bool is_known = request.is_known && request.revoked_lease == 0;
         event.type = is_known ? LoggedEvent::Type::ok : LoggedEvent::Type::info;
         event.value = single.result;
@@ -422,11 +422,10 @@ class EtcdReport {
 
 }  // namespace
 
-std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
-                                           LogBuilder& builder) {
+Result<void> read_etcd_report(const std::vector<NamedText>& files, LogBuilder& builder) {
     EtcdReport report(builder);
     for (const NamedText& file : files)
-        if (Problem problem = report.read(file)) return problem;
+        if (auto done = report.read(file); !done) return done;
     builder.log().file = name_of_files(files);
     return report.add_operations();
 }

@@ -15,8 +15,6 @@ namespace whitewater::linearizability {
 
 namespace {
 
-using Problem = std::optional<Diagnostic>;
-
 // The fields of an operation that matter, or nullptr.
 struct Fields {
     const Datum* type = nullptr;
@@ -71,7 +69,7 @@ class JepsenMaps {
     JepsenMaps(LogBuilder& builder, const Renamings& renamings)
         : builder_(builder), renamings_(renamings) {}
 
-    Problem take(const Datum& map) {
+    Result<void> take(const Datum& map) {
         event_.clear();
         event_.line = map.line;
         if (map.kind != Datum::Kind::map)
@@ -81,7 +79,7 @@ class JepsenMaps {
         is_first_ = false;
         if (fields.type == nullptr || is_anonymous_ != (fields.process == nullptr))
             return incomplete();
-        if (Problem problem = take_time(fields)) return problem;
+        if (auto done = take_time(fields); !done) return done;
         if (fields.f != nullptr)
             event_.f = builder_.log().store->keep(
                 standard_name_of(*fields.f, renamings_, is_known_operation));
@@ -91,8 +89,8 @@ class JepsenMaps {
         Datum only_process;
         only_process.kind = Datum::Kind::integer;
         const Datum& process = is_anonymous_ ? only_process : *fields.process;
-        if (Problem problem = take_type_and_process(*fields.type, process, builder_, event_))
-            return problem;
+        if (auto done = take_type_and_process(*fields.type, process, builder_, event_); !done)
+            return done;
         if (event_.type == LoggedEvent::Type::disturbance) return add_disturbance();
         if (event_.f.empty() && event_.type == LoggedEvent::Type::invoke) {
             if (!event_.value.is_list_of(0)) return incomplete();
@@ -101,9 +99,10 @@ class JepsenMaps {
         if (fields.key != nullptr) event_.take_key(*fields.key, *builder_.log().store);
         event_.key_field = name_of_field(fields.key);
         event_.value_field = name_of_field(fields.value);
-        Problem problem = builder_.add(event_);
-        if (problem && is_anonymous_) problem->message += " (the events have no :process)";
-        return problem;
+        Result<void> added = builder_.add(event_);
+        if (!added && is_anonymous_)
+            added.error().front().message += " (the events have no :process)";
+        return added;
     }
 
   private:
@@ -111,19 +110,19 @@ class JepsenMaps {
         return builder_.wrong(event_.line, "an operation needs :type, :process and :f");
     }
 
-    Problem take_time(const Fields& fields) {
+    Result<void> take_time(const Fields& fields) {
         if (fields.time == nullptr)
-            return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
+            return fields.index == nullptr ? Result<void>() : builder_.check_index(*fields.index);
         const bool is_date = !time_in(*fields.time);
         if ((is_date && !date_in(fields.time->text)) || !event_.take_time(*fields.time))
             return builder_.wrong(
                 *fields.time,
                 ":time should be a whole number of nanoseconds, below 2^63, or an ISO time");
         if (is_date) event_.time *= 1'000;
-        return std::nullopt;
+        return {};
     }
 
-    Problem add_disturbance() {
+    Result<void> add_disturbance() {
         std::string what(event_.f);
         if (event_.has_value) what += ' ' + to_text(event_.value);
         event_.f = builder_.log().store->keep(what);
@@ -139,13 +138,12 @@ class JepsenMaps {
 
 }  // namespace
 
-std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
-                                    const Renamings& renamings) {
+Result<void> read_maps(std::string_view text, LogBuilder& builder, const Renamings& renamings) {
     const Syntax syntax = builder.log().format == Format::jepsen_json ? Syntax::json : Syntax::edn;
     DataParser parser(text, syntax, *builder.log().store, builder.lines_before() + 1);
     JepsenMaps maps(builder, renamings);
     for (Datum map; parser.next_event(map);)
-        if (Problem problem = maps.take(map)) return problem;
+        if (auto done = maps.take(map); !done) return done;
     return error_unless_cut_off(parser, builder);
 }
 
@@ -156,7 +154,7 @@ namespace {
 // Returns true for the process that injects faults. go-elle gives it the number -1.
 bool is_nemesis(const Datum& process) {
     if (process.kind == Datum::Kind::integer) return process.integer == -1;
-    return in_lower_case(process.text).find("nemesis") != std::string::npos;
+    return in_lower_case(process.text).contains("nemesis");
 }
 
 bool is_read_without_value(const Datum& part) {
@@ -167,8 +165,7 @@ bool is_read_without_value(const Datum& part) {
 bool is_part_of_transaction(const Datum& part) {
     constexpr std::array<std::string_view, 5> known = {"r", "w", "append", "read", "write"};
     return is_read_without_value(part) ||
-           (part.is_list_of(3) && std::find(known.begin(), known.end(),
-                                            in_lower_case(part.items[0].text)) != known.end());
+           (part.is_list_of(3) && std::ranges::contains(known, in_lower_case(part.items[0].text)));
 }
 
 // Returns a list of `items` with the line and column of `original`.
@@ -180,7 +177,7 @@ Datum with_items(Datum original, const std::vector<Datum>& items, DataStore& sto
 // Rewrites each [:r key] in the transaction as [:r key nil].
 void complete_reads(Datum& transaction, DataStore& store) {
     const Datum::Items& items = transaction.items;
-    if (std::none_of(items.begin(), items.end(), is_read_without_value)) return;
+    if (std::ranges::none_of(items, is_read_without_value)) return;
     std::vector<Datum> parts(items.begin(), items.end());
     for (Datum& part : parts)
         if (is_read_without_value(part))
@@ -196,13 +193,13 @@ std::string_view name_in(const Datum& datum, LogBuilder& builder) {
 
 // Decides whether a client or something else, such as the nemesis, made the event. A client's event
 // gets its type and process. Any other becomes a disturbance, which is counted but not checked.
-std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& process,
-                                                LogBuilder& builder, LoggedEvent& event) {
+Result<void> take_type_and_process(const Datum& type, const Datum& process, LogBuilder& builder,
+                                   LoggedEvent& event) {
     const std::optional<LoggedEvent::Type> known_type = event_type(type.text);
     event.type = LoggedEvent::Type::disturbance;
     if (is_nemesis(process)) {
         builder.ignore({Ignored::Kind::operation, "nemesis"}, event.line);
-        return std::nullopt;
+        return {};
     }
     if (!known_type)
         return builder.wrong(
@@ -216,7 +213,7 @@ std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& 
                         known_type == LoggedEvent::Type::ok ? Doubt::of_any_verdict : Doubt::none,
                         "may be a client, but no model has its operation"},
                        event.line);
-        return std::nullopt;
+        return {};
     }
     const std::optional<std::uint32_t> number = builder.number_of_process(process);
     if (!number)
@@ -226,12 +223,12 @@ std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& 
                         builder.log().format == Format::etcd ? "the process" : ":process"));
     event.type = *known_type;
     event.process = *number;
-    return std::nullopt;
+    return {};
 }
 
 bool is_transaction(const Datum& value) {
     return value.kind == Datum::Kind::list && !value.items.empty() &&
-           std::all_of(value.items.begin(), value.items.end(), is_part_of_transaction);
+           std::ranges::all_of(value.items, is_part_of_transaction);
 }
 
 // Rewrites the operations that tools similar to Jepsen write in another form, so that the models

@@ -29,7 +29,7 @@ bool is_prefix_of_etcd_test(std::string_view prefix) {
 // Returns 2 if the text before an operation names Jepsen's logger, 1 for other text, and 0 for
 // none.
 int rank_of_prefix(std::string_view prefix) {
-    if (in_lower_case(prefix).find("jepsen.") != std::string_view::npos) return 2;
+    if (in_lower_case(prefix).contains("jepsen.")) return 2;
     return prefix.find_first_not_of(" \t") != std::string_view::npos ? 1 : 0;
 }
 
@@ -40,14 +40,15 @@ class LogLines {
 
     // Reads one line. A mistake in a last line that ends before its value only means that the file
     // was cut off there.
-    std::optional<Diagnostic> take(std::string_view line, int number) {
+    Result<void> take(std::string_view line, int number) {
         is_unfinished_ = is_unfinished_line(line, text_);
         const std::optional<std::size_t> start = start_of_operation(line);
-        if (start && is_reprint(line.substr(0, *start), number)) return std::nullopt;
-        std::optional<Diagnostic> problem =
+        if (start && is_reprint(line.substr(0, *start), number)) return {};
+        Result<void> taken =
             start ? take_operation(without_color(line), *start, number) : skip(line, number);
-        if (problem && is_unfinished_ && !has_value_) return builder_.cut_off(*problem);
-        return problem;
+        if (!taken && is_unfinished_ && !has_value_)
+            return builder_.cut_off(taken.errors().front());
+        return taken;
     }
 
   private:
@@ -72,7 +73,7 @@ class LogLines {
 
     // Counts a line without an operation. Returns an error if history.txt has such a line other
     // than within an error's text, or if a second test begins in the same log.
-    std::optional<Diagnostic> skip(std::string_view line, int number) {
+    Result<void> skip(std::string_view line, int number) {
         follows_text_ = true;
         has_value_ = false;
         if (has_operations_ && !has_logger_ && !error_may_continue_)
@@ -81,12 +82,12 @@ class LogLines {
             return builder_.wrong(
                 number, "another test begins here; check the jepsen.log or history.edn of each");
         builder_.ignore({Ignored::Kind::line, "no operation"}, number);
-        return std::nullopt;
+        return {};
     }
 
     // Reads an event such as "0 :ok :read 3", which begins at `start` after the logger's prefix,
     // and adds it to the history. Returns an error if the event is malformed.
-    std::optional<Diagnostic> take_operation(std::string_view line, std::size_t start, int number) {
+    Result<void> take_operation(std::string_view line, std::size_t start, int number) {
         // take() reads `has_value_` after an error, to tell a cut-off line from a malformed one.
         has_value_ = false;
         DataParser parser(line, Syntax::edn, *builder_.log().store, number);
@@ -101,14 +102,14 @@ class LogLines {
         LoggedEvent event;
         event.line = number;
         event.f = builder_.log().store->keyword(name_in(operation, builder_));
-        if (auto problem = take_type_and_process(type, process, builder_, event)) return problem;
+        if (auto done = take_type_and_process(type, process, builder_, event); !done) return done;
         has_operations_ = true;
         has_logger_ |= start > line.find_first_not_of(" \t");
         // An operation that went wrong may end with its error, which can be any text.
         error_may_continue_ =
             event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
-        if (auto problem = take_value(parser, line, event)) return problem;
+        if (auto done = take_value(parser, line, event); !done) return done;
         if (!error_may_continue_ && !is_utf8(line))
             return builder_.wrong(number, "this line is not UTF-8 text; save the file as UTF-8");
         // take_value() marks each failed cas without an error's text. But only in Jepsen's first
@@ -120,11 +121,10 @@ class LogLines {
     // Reads the rest of the line into `event`: its value, and perhaps an error's text, which is
     // ignored. After :invoke and :ok, a tab must come before such a text. Otherwise it would be a
     // second value, which is a mistake.
-    std::optional<Diagnostic> take_value(DataParser& parser, std::string_view line,
-                                         LoggedEvent& event) {
+    Result<void> take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
         event.has_value = parser.next(event.value);
         if (!error_may_continue_ && !event.has_value) {
-            if (auto problem = parser.error(builder_.log().file)) return problem;
+            if (auto problem = parser.error(builder_.log().file)) return *problem;
             // If all earlier lines had a value, this last one was probably cut off. take() then
             // leaves the event out, instead of reporting the error.
             if (is_unfinished_ && !has_lines_without_value_)
@@ -137,7 +137,7 @@ class LogLines {
         // An error's text need not be valid EDN, so a parse error also means that more follows.
         const bool has_more = parser.next(extra) || parser.error("");
         event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
-        if (!has_more) return is_unfinished_ ? check_cut_off(event) : std::nullopt;
+        if (!has_more) return is_unfinished_ ? check_cut_off(event) : Result<void>();
         // Columns count from 1, so the character before `extra` has the index column - 2.
         const auto follows_tab = [&] {
             return extra.column >= 2 && line[static_cast<std::size_t>(extra.column) - 2] == '\t';
@@ -147,15 +147,15 @@ class LogLines {
                                   "an operation has only one value, so this is one too many");
         error_may_continue_ = true;
         builder_.ignore({Ignored::Kind::field, "error"}, event.line);
-        return std::nullopt;
+        return {};
     }
 
     // Checks the last value of a file that ends within a line. Nothing marks the end of a number,
     // so a read of 12 may be a read of 123 that was cut off.
-    std::optional<Diagnostic> check_cut_off(const LoggedEvent& event) {
+    Result<void> check_cut_off(const LoggedEvent& event) {
         const bool is_bare =
             event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
-        if (!is_bare || event.type != LoggedEvent::Type::ok) return std::nullopt;
+        if (!is_bare || event.type != LoggedEvent::Type::ok) return {};
         const std::string word = to_text(event.value);
         const auto extends_word = [&word](const Datum& value) {
             const std::string whole = to_text(value);
@@ -163,8 +163,7 @@ class LogLines {
         };
         const auto writes_longer_value = [&extends_word](const Logged& other) {
             const Datum::Items& items = other.argument.items;
-            return extends_word(other.argument) ||
-                   std::any_of(items.begin(), items.end(), extends_word);
+            return extends_word(other.argument) || std::ranges::any_of(items, extends_word);
         };
         // Clearing `has_value_` makes take() treat the error as a cut-off line.
         if (extends_word(Datum())) {  // the word is the beginning of "nil"
@@ -174,11 +173,11 @@ class LogLines {
         const std::vector<Logged>& operations = builder_.log().operations;
         // A read of 12 is in doubt only if some operation has an argument such as 123.
         const bool reads = event.f == "read" || event.f == "dequeue" || event.f == "pop";
-        if (reads && std::any_of(operations.begin(), operations.end(), writes_longer_value))
+        if (reads && std::ranges::any_of(operations, writes_longer_value))
             builder_.ignore({Ignored::Kind::line, "cut-off", Doubt::of_violation,
                              "has no end, so its value may be the beginning of a longer one"},
                             event.line);
-        return std::nullopt;
+        return {};
     }
 
     const std::string_view text_;
@@ -196,7 +195,7 @@ class LogLines {
 
 }  // namespace
 
-std::optional<Diagnostic> read_etcd_log(std::string_view text, LogBuilder& builder) {
+Result<void> read_etcd_log(std::string_view text, LogBuilder& builder) {
     LogLines lines(text, builder);
     return for_each_line(text, [&](std::string_view line, int number) {
         return lines.take(line, builder.lines_before() + number);

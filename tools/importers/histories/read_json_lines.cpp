@@ -11,8 +11,6 @@
 namespace whitewater::linearizability {
 namespace {
 
-using Problem = std::optional<Diagnostic>;
-
 // The fields that an event may have, or nullptr.
 struct EventFields {
     const Datum* type = nullptr;
@@ -61,7 +59,7 @@ class JsonLines {
           records_(builder, dialect),
           is_ours_(dialect.renamings.empty()) {}
 
-    Problem take(std::string_view line, int number, std::string_view text) {
+    Result<void> take(std::string_view line, int number, std::string_view text) {
         if (is_ours_ && read_plain_event(line, number, store_, event_) &&
             !has_flag(event_.other_fields)) {
             has_event_ = true;
@@ -74,7 +72,7 @@ class JsonLines {
         const bool is_only_one = !parser.next(other);
         if (!is_there && is_unfinished_line(line, text))
             return error_unless_cut_off(parser, builder_);
-        if (Problem problem = parser.error(builder_.log().file)) return problem;
+        if (auto problem = parser.error(builder_.log().file)) return *problem;
         if (!is_there) return builder_.wrong(number, "each line should be one JSON object");
         if (object.kind != Datum::Kind::map || !is_only_one)
             return builder_.wrong(object.kind != Datum::Kind::map ? object : other,
@@ -82,7 +80,7 @@ class JsonLines {
         return take(object);
     }
 
-    Problem take(const Datum& object) {
+    Result<void> take(const Datum& object) {
         event_.clear();
         const EventFields fields(object, event_.other_fields);
         if (fields.type == nullptr && object.items.size() <= 4)
@@ -90,9 +88,9 @@ class JsonLines {
         // The reader of records knows "E", too, and more names for the other fields.
         if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
         if (!is_ours_ || has_flag(event_.other_fields)) return records_.take(object);
-        if (Problem problem = take_type_and_process(object, fields)) return problem;
-        if (Problem problem = take_names(fields)) return problem;
-        if (Problem problem = take_values(fields)) return problem;
+        if (auto done = take_type_and_process(object, fields); !done) return done;
+        if (auto done = take_names(fields); !done) return done;
+        if (auto done = take_values(fields); !done) return done;
         return builder_.add(event_);
     }
 
@@ -107,7 +105,7 @@ class JsonLines {
     }
 
     // Reads the header. If several files have one, they must agree.
-    Problem take_meta(const Datum& object, const Datum& meta) {
+    Result<void> take_meta(const Datum& object, const Datum& meta) {
         if (has_event_) return builder_.wrong(meta, "the header should be the first line");
         if (has_header_) return builder_.wrong(meta, "there already is a header");
         if (object.items.size() > 2)
@@ -137,10 +135,10 @@ class JsonLines {
                                       "an earlier file starts with " + to_text(*log.initial));
             log.initial = *initial;
         }
-        return std::nullopt;
+        return {};
     }
 
-    Problem take_type_and_process(const Datum& object, const EventFields& fields) {
+    Result<void> take_type_and_process(const Datum& object, const EventFields& fields) {
         event_.line = object.line;
         event_.column = object.column;
         if (fields.type == nullptr) return builder_.wrong(object, "an event needs an \"e\"");
@@ -155,12 +153,12 @@ class JsonLines {
             return builder_.wrong(fields.process == nullptr ? object : *fields.process,
                                   "\"p\" should be the number or the name of the process");
         event_.process = *process;
-        return std::nullopt;
+        return {};
     }
 
     // Reads the operation's ID, its name, and its key. Each is a text, a number, or {"hex":"ff"},
     // which stands for bytes that are not UTF-8.
-    Problem take_names(const EventFields& fields) {
+    Result<void> take_names(const EventFields& fields) {
         for (const Datum* name : {fields.id, fields.f, fields.key}) {
             if (name == nullptr || name->is_word() || name->kind == Datum::Kind::integer) continue;
             if (name->items.size() != 2 || name->find("hex") == nullptr)
@@ -170,23 +168,23 @@ class JsonLines {
         if (fields.id != nullptr) event_.id = name_in(*fields.id, builder_);
         if (fields.f != nullptr) event_.f = store_.keyword(name_in(*fields.f, builder_));
         if (fields.key != nullptr) event_.take_key(*fields.key, store_);
-        return std::nullopt;
+        return {};
     }
 
-    Problem take_values(const EventFields& fields) {
+    Result<void> take_values(const EventFields& fields) {
         event_.has_value = fields.value != nullptr;
         if (event_.has_value) event_.value = *fields.value;
         if (fields.time != nullptr && !fields.time->is_nil() && !event_.take_time(*fields.time))
             return builder_.wrong(
                 *fields.time,
                 "\"t\" should be a number of microseconds, below 2^63, or an ISO time");
-        if (fields.success == nullptr) return std::nullopt;
+        if (fields.success == nullptr) return {};
         if (fields.success->kind != Datum::Kind::boolean)
             return builder_.wrong(*fields.success, "\"r\" should be true or false");
         if (event_.type != LoggedEvent::Type::ok)
             return builder_.wrong(*fields.success, "only an ok can have an \"r\"");
         event_.is_mismatch = fields.success->integer == 0;
-        return std::nullopt;
+        return {};
     }
 
     LogBuilder& builder_;
@@ -207,8 +205,7 @@ bool has_object_per_line(std::string_view text) {
 
 }  // namespace
 
-std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
-                                    HistoryConventions& dialect) {
+Result<void> read_json(std::string_view text, LogBuilder& builder, HistoryConventions& dialect) {
     JsonLines lines(builder, dialect);
     if (has_object_per_line(text))
         return for_each_line(text, [&](std::string_view line, int number) {
@@ -216,7 +213,7 @@ std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
         });
     DataParser parser(text, Syntax::json, *builder.log().store, builder.lines_before() + 1);
     for (Datum object; parser.next_event(object);)
-        if (Problem problem = lines.take(object)) return problem;
+        if (auto done = lines.take(object); !done) return done;
     return error_unless_cut_off(parser, builder);
 }
 

@@ -18,7 +18,7 @@ namespace {
 using Problem = std::optional<Diagnostic>;
 using Texts = std::vector<NamedText>;
 
-Problem read_text(std::string_view text, LogBuilder& builder, HistoryConventions& dialect) {
+Result<void> read_text(std::string_view text, LogBuilder& builder, HistoryConventions& dialect) {
     if (builder.log().format == Format::etcd) return read_etcd_log(text, builder);
     if (builder.log().format != Format::json_lines)
         return read_maps(text, builder, dialect.renamings);
@@ -26,7 +26,7 @@ Problem read_text(std::string_view text, LogBuilder& builder, HistoryConventions
     return read_json(text, builder, dialect);
 }
 
-Problem read_into(LogBuilder& builder, const Texts& files, HistoryConventions& dialect) {
+Result<void> read_into(LogBuilder& builder, const Texts& files, HistoryConventions& dialect) {
     // Memory that is never used costs nothing, but moving the operations does.
     constexpr std::size_t usual_size = 100;
     std::size_t size = 0;
@@ -34,7 +34,7 @@ Problem read_into(LogBuilder& builder, const Texts& files, HistoryConventions& d
     builder.log().operations.reserve(std::min(size / usual_size, max_operations));
     for (const NamedText& file : files) {
         if (files.size() > 1) builder.begin_file(file);
-        if (Problem problem = read_text(file.text, builder, dialect)) return problem;
+        if (auto done = read_text(file.text, builder, dialect); !done) return done;
     }
     return builder.finish();
 }
@@ -62,19 +62,19 @@ Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope,
     Problem problem;
     {
         LogBuilder in_lines(format, name, EventOrder::lines, scope);
-        problem = read_into(in_lines, files, dialect);
+        const Result<void> read = read_into(in_lines, files, dialect);
         // Events with equal times are in the order of their lines, but not in that of their files.
         const bool needs_times = files.size() > 1 && in_lines.log().has_times;
-        if (!problem && !needs_times && in_lines.is_in_order_of_times()) return finished(in_lines);
-        if (in_lines.log().has_whole_operations) problem.reset();
-        if (problem) problem = in_lines.log().located(*problem);
+        if (read && !needs_times && in_lines.is_in_order_of_times()) return finished(in_lines);
+        if (!read && !in_lines.log().has_whole_operations)
+            problem = in_lines.log().located(read.errors().front());
     }
     // The lines may be in another order than their times. This also explains some problems, such as
     // an end before its call.
     LogBuilder by_time(format, name, EventOrder::times, scope);
-    const Problem problem_by_time = read_into(by_time, files, dialect);
+    const Result<void> read = read_into(by_time, files, dialect);
     if (problem && by_time.is_in_order_of_times()) return *problem;
-    if (problem_by_time) return by_time.log().located(*problem_by_time);
+    if (!read) return by_time.log().located(read.errors().front());
     return finished(by_time);
 }
 
@@ -83,7 +83,7 @@ Result<Log> read_in_any_scope(const Texts& files, Format format, HistoryConventi
     Result<Log> log = read_in_order(files, format, ProcessScope::all_files, dialect);
     if (log || files.size() == 1) return log;
     Result<Log> apart = read_in_order(files, format, ProcessScope::one_file, dialect);
-    if (apart && apart.value().has_times) return apart;
+    if (apart && apart->has_times) return apart;
     return log;
 }
 
@@ -105,12 +105,10 @@ Problem too_many_operations(const Texts& files) {
 
 // Names what a word processor or a web page leaves in a line, because nobody can see it there.
 Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
-    const auto file = std::find_if(files.begin(), files.end(), [&](const NamedText& each) {
-        return each.file == error.place.file;
-    });
+    const auto file = std::ranges::find(files, error.place.file, &NamedText::file);
     if (file == files.end()) return error;
-    for_each_line(file->text, [&](std::string_view line, int number) -> Problem {
-        if (number < error.place.line) return std::nullopt;
+    std::ignore = for_each_line(file->text, [&](std::string_view line, int number) -> Result<void> {
+        if (number < error.place.line) return {};
         if (has_any(line, {"\u201C", "\u201D"}))
             error.message += "; this line has smart quotes, which should be \"";
         else if (line.contains("\u00A0"))
@@ -123,8 +121,8 @@ Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
 // A client's operations are in one file, so the lines never say how those of several overlapped.
 Result<Log> read_by_client(const Texts& files) {
     LogBuilder builder(Format::etcd_report, files.front().file, EventOrder::times);
-    if (Problem problem = read_etcd_report(files, builder)) return *problem;
-    if (Problem problem = builder.finish()) return *problem;
+    if (const auto done = read_etcd_report(files, builder); !done) return done.errors();
+    if (const auto done = builder.finish(); !done) return done.errors();
     return finished(builder);
 }
 
@@ -172,26 +170,25 @@ Result<Log> read_logs(std::vector<NamedText> files, std::optional<Format> format
     if (!chosen) return chosen.errors();
     for (NamedText& file : files) {
         // In Jepsen's log, the lines of other loggers may have any bytes.
-        if (chosen.value() != Format::etcd)
+        if (*chosen != Format::etcd)
             if (Problem problem = encoding_error(file)) return *problem;
         file.text = without_byte_order_mark(file.text);
     }
-    if (chosen.value() == Format::etcd_report) return read_by_client(files);
+    if (*chosen == Format::etcd_report) return read_by_client(files);
     if (Problem problem = too_many_operations(files)) return *problem;
     HistoryConventions dialect{renamings};
-    Result<Log> log = read_in_any_scope(files, chosen.value(), dialect);
+    Result<Log> log = read_in_any_scope(files, *chosen, dialect);
     if (!log) return with_unseen_cause(log.errors().front(), files);
     if (dialect.has_spaces) {
         dialect.keeps_spaces = true;
         // If this fails, as when only an end has a space in its key, the spaces can't be data.
-        if (Result<Log> whole = read_in_any_scope(files, chosen.value(), dialect))
-            log.value().with_spaces = std::make_shared<Log>(std::move(whole.value()));
+        if (Result<Log> whole = read_in_any_scope(files, *chosen, dialect))
+            log->with_spaces = std::make_shared<Log>(std::move(*whole));
     }
-    const std::vector<Logged>& operations = log.value().operations;
-    if (!format && chosen.value() == Format::porcupine &&
-        (!operations.front().has_key ||
-         std::any_of(operations.begin(), operations.end(), shows_missing_key)))
-        log.value().format = Format::jepsen_edn;
+    const std::vector<Logged>& operations = log->operations;
+    if (!format && *chosen == Format::porcupine &&
+        (!operations.front().has_key || std::ranges::any_of(operations, shows_missing_key)))
+        log->format = Format::jepsen_edn;
     return log;
 }
 
@@ -220,7 +217,7 @@ bool is_json_array(std::string_view text) {
     if (!skip('[') || !skip('{') || !skip('"')) return false;
     text.remove_prefix(std::min(text.find('"'), text.size()));
     if (!skip('"') || !skip(':') || text.empty()) return false;
-    return std::string_view(" \t\r\n\"{[-0123456789").find(text[0]) != std::string_view::npos;
+    return std::string_view(" \t\r\n\"{[-0123456789").contains(text[0]);
 }
 
 // Tells the formats apart by the fields of the first object or, if that is malformed, by its text.
@@ -231,7 +228,7 @@ Format format_of_json(std::string_view text) {
     const bool is_whole = parser.next_event(first);
     const auto has = [&](const std::string& field) {
         if (is_whole) return first.field(field) != nullptr;
-        return text.substr(0, text.find('}')).find('"' + field + '"') != std::string_view::npos;
+        return text.substr(0, text.find('}')).contains('"' + field + '"');
     };
     if (has("e")) return Format::json_lines;
     // etcd's reports are Porcupine's operations, too, but their inputs have no key of their own.
@@ -273,11 +270,10 @@ std::optional<Format> detect_format(std::string_view text) {
     if (line.starts_with("INFO") || is_history_txt(line)) return Format::etcd;
     const bool is_json_object = text[0] == '{' && trimmed_left(text.substr(1)).starts_with('"');
     if (is_json_object || is_json_array(text)) return format_of_json(text);
-    const bool may_be_edn = std::string_view("{[(#;").find(text[0]) != std::string_view::npos;
+    const bool may_be_edn = std::string_view("{[(#;").contains(text[0]);
     if (!(may_be_edn && begins_with_map(text)) && has_logged_call(text)) return Format::etcd;
     if (!may_be_edn) return std::nullopt;
-    const bool has_key =
-        text[0] == '{' && in_lower_case(line).find(":key ") != std::string_view::npos;
+    const bool has_key = text[0] == '{' && in_lower_case(line).contains(":key ");
     return has_key ? Format::porcupine : Format::jepsen_edn;
 }
 
@@ -286,7 +282,7 @@ std::optional<Format> detect_format(std::string_view text) {
 // Sorts the collected events by their times, and builds the operations in that order, one instant
 // after the other. Returns an error if sorting is needed but an event has no time, or if the sorted
 // events make no sense, as with an end before its call.
-std::optional<Diagnostic> LogBuilder::place_by_time() {
+Result<void> LogBuilder::place_by_time() {
     // `early_` is set if some event came after one with a later time.
     if (early_ && line_without_time_)
         return wrong(
@@ -297,44 +293,40 @@ std::optional<Diagnostic> LogBuilder::place_by_time() {
     log_.operations.reserve(calls_);
     std::vector<const LoggedEvent*> sorted;
     for (const LoggedEvent& event : collected_) sorted.push_back(&event);
-    std::stable_sort(sorted.begin(), sorted.end(), [](const LoggedEvent* a, const LoggedEvent* b) {
-        return a->when() < b->when();
-    });
+    std::ranges::stable_sort(sorted, {}, &LoggedEvent::when);
     for (auto instant_begin = sorted.begin(); instant_begin != sorted.end();) {
         const auto instant_end = std::find_if(
             instant_begin, sorted.end(),
             [&](const LoggedEvent* event) { return event->when() != (*instant_begin)->when(); });
-        if (auto problem = place_simultaneous({instant_begin, instant_end})) return problem;
+        if (auto done = place_simultaneous({instant_begin, instant_end}); !done) return done;
         instant_begin = instant_end;
     }
     let_simultaneous_overlap();
-    return std::nullopt;
+    return {};
 }
 
 // Places events with the same time. Their lines may be in any order, so an event that is not
 // possible yet, such as an end before its call, waits for the others. The rounds are limited, so
 // that a file in which all times are equal doesn't take quadratic time.
-std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const LoggedEvent*> events) {
+Result<void> LogBuilder::place_simultaneous(std::vector<const LoggedEvent*> events) {
     constexpr int max_rounds = 32;
     for (int round = 1; !events.empty(); ++round) {
-        std::optional<Diagnostic> first_problem;
+        Result<void> all_placed;
         std::vector<const LoggedEvent*> waiting;
         for (const LoggedEvent* event : events) {
-            std::optional<Diagnostic> problem = place(*event);
-            if (problem)
-                waiting.push_back(event);
-            else
-                placed_.push_back(event);
-            if (problem && !first_problem) first_problem = std::move(problem);
+            Result<void> placed = place(*event);
+            (placed ? placed_ : waiting).push_back(event);
+            if (all_placed) all_placed = std::move(placed);
         }
         const bool placed_nothing = waiting.size() == events.size();
-        if (first_problem && (placed_nothing || round == max_rounds)) {
-            first_problem->message += " (in the order of the times, which the lines don't follow)";
-            return first_problem;
+        if (!all_placed && (placed_nothing || round == max_rounds)) {
+            all_placed.error().front().message +=
+                " (in the order of the times, which the lines don't follow)";
+            return all_placed;
         }
         events = std::move(waiting);
     }
-    return std::nullopt;
+    return {};
 }
 
 namespace {
@@ -364,8 +356,8 @@ std::optional<std::uint32_t> first_to_call_again(std::span<const CallOrEnd> step
 // a put and calls a get at the same time, they keep that order, between the calls and the ends of
 // the others. Only one process per instant can be placed like this.
 void LogBuilder::let_simultaneous_overlap() {
-    const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
-                                     [](const LoggedEvent& event) { return !event.id.empty(); });
+    const bool has_ids =
+        std::ranges::any_of(collected_, [](const LoggedEvent& event) { return !event.id.empty(); });
     // The steps are indexed by event number. A disturbance keeps the default, and so goes with the
     // ends.
     std::vector<CallOrEnd> steps(log_.events);
@@ -397,8 +389,7 @@ void LogBuilder::let_simultaneous_overlap() {
         if (operation.ending) operation.ended = new_numbers[operation.ended];
     }
     for (Disturbance& disturbance : log_.disturbances) disturbance.at = new_numbers[disturbance.at];
-    std::sort(log_.operations.begin(), log_.operations.end(),
-              [](const Logged& a, const Logged& b) { return a.called < b.called; });
+    std::ranges::sort(log_.operations, {}, &Logged::called);
 }
 
 }  // namespace whitewater::linearizability

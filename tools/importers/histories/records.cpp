@@ -67,7 +67,7 @@ void to_nanoseconds(LoggedEvent& event) {
 // Finds the operation's name, its client, and its argument among the fields of one JSON object or
 // CSV row. A record with a start time is a whole operation. Any other is one event: a call or its
 // end.
-std::optional<Diagnostic> RecordReader::take(const Datum& map) {
+Result<void> RecordReader::take(const Datum& map) {
     record_.assign(map);
     if (builder_.calls() == 0 &&
         record_.find({"op", "f", "operation"}, FieldFinder::Reach::home) == nullptr)
@@ -172,7 +172,7 @@ std::optional<EventType> RecordReader::type_of(const Datum& word) const {
 
 // Adds a record that is a single event: the call of an operation, or its end. Reads its type, ID,
 // time, and result. If the type is missing or unknown, the error says how to name it with --field.
-std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
+Result<void> RecordReader::take_event(LoggedEvent& event) {
     const Datum* type = record_.take({"type", "e", "event"});
     const std::optional<EventType> known_type = type != nullptr ? type_of(*type) : std::nullopt;
     // If the first record has neither a type nor an operation, the file is probably no history.
@@ -194,17 +194,17 @@ std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
     event.type = *known_type;
     if (const Datum* id = record_.take({"id"}, FieldFinder::Reach::home); is_given(id))
         event.id = name_in(*id, builder_);
-    if (auto problem = take_time(record_.take({"time", "t", "ts", "timestamp"}), event))
-        return problem;
+    if (auto done = take_time(record_.take({"time", "t", "ts", "timestamp"}), event); !done)
+        return done;
     if (event.type == EventType::ok)
-        if (auto problem = take_result(event)) return problem;
+        if (auto done = take_result(event); !done) return done;
     return add(event);
 }
 
 // Adds a record that holds a whole operation as two events: its call and its end. An operation
 // without an answer ends as "info". Such records overlap in time, so they need a builder that sorts
 // the events. With another builder, this fails, and the caller reads the files again.
-std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
+Result<void> RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     builder_.log().has_whole_operations = true;
     if (builder_.log().order == EventOrder::lines) return builder_.wrong(call, "sort by time");
     if (call.f.empty()) return builder_.wrong(call, record_.missing("op"));
@@ -214,16 +214,16 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
     LoggedEvent end = call;
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
     end.type = is_time_of_answer(ended) ? EventType::ok : EventType::info;
-    if (auto problem = take_outcome(end)) return problem;
+    if (auto done = take_outcome(end); !done) return done;
     // A record without an end field may be an operation without an answer. But in the first record,
     // or in a read that has a value, the field more likely has a name that we don't know.
     if (ended == nullptr &&
         (builder_.calls() == 0 || (is_read_operation(call.f) && !is_blank(call.value))))
         return builder_.wrong(call,
                               record_.missing("end") + ". If there was no answer, write null");
-    if (auto problem = take_time(&start, call)) return problem;
+    if (auto done = take_time(&start, call); !done) return done;
     // An operation that didn't succeed may have no end time, so its end gets the time of its start.
-    if (auto problem = take_time(end.type == EventType::ok ? ended : &start, end)) return problem;
+    if (auto done = take_time(end.type == EventType::ok ? ended : &start, end); !done) return done;
     if (!end.has_time)
         return builder_.wrong(
             call, "this operation has succeeded, so it needs an end that isn't before its start");
@@ -232,10 +232,10 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
             call, fmt::format("this operation ends at {}, before its start at {}; write all times "
                               "with all their digits, in one unit, and with their zones",
                               end.time_text, call.time_text));
-    if (auto problem = take_result(end)) return problem;
+    if (auto done = take_result(end); !done) return done;
     // A read's value is its result. `end` has its own copy, and the call must not have one.
     if (is_read_operation(call.f)) call.value = Datum();
-    if (auto problem = add(call)) return problem;
+    if (auto done = add(call); !done) return done;
     return add(end);
 }
 
@@ -243,7 +243,7 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
 // means info, because the operation may still have had an effect. But an error or a `false` may
 // also be a real answer, such as "no such key", so this notes where the guess could change the
 // verdict.
-std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
+Result<void> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* outcome =
         record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
     if (outcome == nullptr && are_maps_envelopes())
@@ -290,7 +290,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
             end.line);
     else if (end.type == EventType::info)
         builder_.ignore({Ignored::Kind::assumption, "unknown outcome"}, end.line);
-    return std::nullopt;
+    return {};
 }
 
 // Sets the type of `end`, which is `ok` if the record has such an outcome beside its error. The
@@ -362,7 +362,7 @@ void RecordReader::take_stated_values(LoggedEvent& end) {
 
 // Stores in `end` what a successful operation returned: the value of a read, whether a cas has
 // swapped, and what a write has found. A result such as "fail" may really be the outcome.
-std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
+Result<void> RecordReader::take_result(LoggedEvent& end) {
     // An end event need not repeat its operation's name. With an empty `f`, it may be of any kind.
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
@@ -376,7 +376,7 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         end.type = *type;
         result = nullptr;
     }
-    if (end.type != EventType::ok) return std::nullopt;
+    if (end.type != EventType::ok) return {};
     const bool may_be_read = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
     // A result of 0 or 1 may also be the value that the cas has found.
     const bool has_flag = is_given(swapped) && as_flag(*swapped);
@@ -417,11 +417,11 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     // Go and CSV write a missing value as an empty one.
     if (!builder_.log().style.empty() && is_blank(end.value)) end.value = Datum();
     if (may_be_read && dialect_.meaning_of(end.value) == "miss") end.value = Datum();
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Diagnostic> RecordReader::take_time(const Datum* time, LoggedEvent& event) {
-    if (!is_given(time)) return std::nullopt;
+Result<void> RecordReader::take_time(const Datum* time, LoggedEvent& event) {
+    if (!is_given(time)) return {};
     const bool is_date = date_in(time->text).has_value();
     if (!event.take_time(*time) || dialect_.has_dates.value_or(is_date) != is_date)
         return builder_.wrong(*time, fmt::format("{} can't be read as a time; write all times as "
@@ -431,10 +431,10 @@ std::optional<Diagnostic> RecordReader::take_time(const Datum* time, LoggedEvent
     if (!is_date && dialect_.renames("unit")) to_nanoseconds(event);
     // Messages quote the time as written, because a number has no known unit.
     event.time_text = name_in(*time, builder_);
-    return std::nullopt;
+    return {};
 }
 
-std::optional<Diagnostic> RecordReader::add(LoggedEvent& event) {
+Result<void> RecordReader::add(LoggedEvent& event) {
     if (!record_.ambiguity().empty()) return builder_.wrong(event, record_.ambiguity());
     if (event.type == EventType::invoke && event.f.empty())
         return builder_.wrong(event, record_.missing("op"));
@@ -445,9 +445,9 @@ std::optional<Diagnostic> RecordReader::add(LoggedEvent& event) {
     if (event.f == "txn" || (event.f.empty() && is_transaction(list_in(event.value))))
         event.value = list_in(event.value);
     record_.add_unused(event.other_fields);
-    std::optional<Diagnostic> problem = builder_.add(event);
-    if (problem && !has_client_) problem->message += "; " + record_.missing("client");
-    return problem;
+    Result<void> added = builder_.add(event);
+    if (!added && !has_client_) added.error().front().message += "; " + record_.missing("client");
+    return added;
 }
 
 // Collects what the replies say about the state, beyond the value of a read.

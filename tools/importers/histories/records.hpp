@@ -21,8 +21,8 @@ struct HistoryConventions {
     bool has_two_answers = false;     // true once a read has had both a value and a result
 
     bool renames(std::string_view ours) const {
-        return std::any_of(renamings.begin(), renamings.end(),
-                           [ours](const auto& pair) { return pair.first == ours; });
+        return std::ranges::any_of(renamings,
+                                   [ours](const auto& pair) { return pair.first == ours; });
     }
     // Returns what the user has said that the value means, such as "fail", or an empty string.
     std::string_view meaning_of(const Datum& value) const {
@@ -41,7 +41,7 @@ class RecordReader {
     // Adds the events of one record, or returns an error. A record with a start and an end needs a
     // builder that sorts by time. Otherwise, this sets Log::has_whole_operations and fails, and the
     // caller must read all files again.
-    std::optional<Diagnostic> take(const Datum& map);
+    Result<void> take(const Datum& map);
 
     // Gives other texts for some cells of the next CSV rows. Each replaces the cell in its column,
     // but only if that is a key or a value.
@@ -50,18 +50,18 @@ class RecordReader {
   private:
     const Datum* data_of(const Datum* cell) const;
     Datum list_in(const Datum& value) const;
-    std::optional<Diagnostic> take_event(LoggedEvent& event);
-    std::optional<Diagnostic> take_operation(LoggedEvent& call, const Datum& start);
-    std::optional<Diagnostic> take_outcome(LoggedEvent& end);
-    std::optional<Diagnostic> take_result(LoggedEvent& end);
-    std::optional<Diagnostic> take_time(const Datum* time, LoggedEvent& event);
+    Result<void> take_event(LoggedEvent& event);
+    Result<void> take_operation(LoggedEvent& call, const Datum& start);
+    Result<void> take_outcome(LoggedEvent& end);
+    Result<void> take_result(LoggedEvent& end);
+    Result<void> take_time(const Datum* time, LoggedEvent& event);
     void take_argument(LoggedEvent& event);
     void take_error(const Datum& error, LoggedEvent& end);
     void take_stated_values(LoggedEvent& end);
     const Datum* take_returned_value();
     bool are_maps_envelopes() const;
     std::optional<LoggedEvent::Type> type_of(const Datum& word) const;
-    std::optional<Diagnostic> add(LoggedEvent& event);
+    Result<void> add(LoggedEvent& event);
 
     LogBuilder& builder_;
     HistoryConventions& dialect_;

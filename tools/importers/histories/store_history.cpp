@@ -127,7 +127,7 @@ class Translation {
 
     void call(OperationId id, const Logged& logged) {
         const auto kind = kind_named(logged.f);
-        const StoreModelRow& model = store_models[static_cast<std::size_t>(model_)];
+        const StoreModelRow& model = store_models[std::to_underlying(model_)];
         if (!kind || !allows(model, *kind))
             return fail_in_call(logged, fmt::format("the model has no operation '{0}'; it has {1}. "
                                                     "Give other names as in --field put={0}",
@@ -217,18 +217,15 @@ std::optional<StoreModel> store_model_named(std::string_view name) {
 
 std::optional<StoreModel> suggested_store_model(const Log& log) {
     if (!log.model.empty()) return store_model_named(log.model);
-    const bool is_of_store =
-        std::all_of(log.operations.begin(), log.operations.end(),
-                    [](const Logged& logged) { return kind_named(logged.f).has_value(); });
+    const bool is_of_store = std::ranges::all_of(
+        log.operations, [](const Logged& logged) { return kind_named(logged.f).has_value(); });
     if (!is_of_store) return std::nullopt;
     if (!is_of_jepsen(log)) return StoreModel::kv;
-    const bool has_keys =
-        std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& logged) {
-            const bool is_cas = logged.f == "cas";
-            const Datum& value = logged.argument;
-            return logged.has_key ||
-                   (value.is_list_of(2) && (!is_cas || value.items[1].is_list_of(2)));
-        });
+    const bool has_keys = std::ranges::all_of(log.operations, [](const Logged& logged) {
+        const bool is_cas = logged.f == "cas";
+        const Datum& value = logged.argument;
+        return logged.has_key || (value.is_list_of(2) && (!is_cas || value.items[1].is_list_of(2)));
+    });
     return has_keys ? StoreModel::kv : StoreModel::cas_register;
 }
 

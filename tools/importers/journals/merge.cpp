@@ -81,8 +81,7 @@ using kv::Field;
 using kv::TraceKind;
 
 std::optional<kv::Request> request_in(std::string_view text) {
-    const std::optional<kv::Transaction> transaction = kv::decode_transaction(text);
-    return transaction ? kv::as_request(*transaction) : std::nullopt;
+    return kv::decode_transaction(text).and_then(kv::as_request);
 }
 
 void JournalTranslator::preview(std::string_view transaction) {
@@ -100,8 +99,7 @@ bool JournalTranslator::is_judged(const std::string& key) const {
     const auto has_it = [&key](const auto& range) {
         return kv::KeyRange{range.first, range.second}.contains(key);
     };
-    return !unjudged_keys_.contains(key) &&
-           std::none_of(unjudged_ranges_.begin(), unjudged_ranges_.end(), has_it);
+    return !unjudged_keys_.contains(key) && std::ranges::none_of(unjudged_ranges_, has_it);
 }
 
 // If there are more than 63 clients, several share a name.

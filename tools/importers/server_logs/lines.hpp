@@ -18,7 +18,7 @@ namespace whitewater::tools {
 // Returns true if the text contains `word` in any letter case, even within a longer word.
 inline bool has_word(std::string_view text, std::string_view word) {
     const auto is_same = [](char a, char b) { return in_lower_case(a) == in_lower_case(b); };
-    return std::search(text.begin(), text.end(), word.begin(), word.end(), is_same) != text.end();
+    return std::ranges::contains_subrange(text, word, is_same);
 }
 inline bool is_name_character(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.';

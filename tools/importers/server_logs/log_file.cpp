@@ -72,14 +72,14 @@ IgnoredInLogs ServerLogFile::this_field(std::string_view name, std::string what)
 }
 
 bool ServerLogFile::may_ignore(std::string_view name) const {
-    return std::find(options.ignore.begin(), options.ignore.end(), name) != options.ignore.end();
+    return std::ranges::contains(options.ignore, name);
 }
 
 bool ServerLogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const {
     constexpr std::size_t most_doubts = 20;
     if (may_ignore(ignored.name)) return false;
     const auto is_same = [&](const IgnoredInLogs& noted) { return noted.name == ignored.name; };
-    if (const auto same = std::find_if(list.begin(), list.end(), is_same); same != list.end())
+    if (const auto same = std::ranges::find_if(list, is_same); same != list.end())
         ++same->count;
     else if (list.size() < most_doubts)
         list.push_back(std::move(ignored));

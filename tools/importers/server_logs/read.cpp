@@ -245,10 +245,10 @@ class EventLineReader {
 // read either as the messages of a known library, or as our own events. Other lines are counted as
 // ignored. Returns an error for a malformed event, or if the file seems to have events but none can
 // be read.
-std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
-                                         ServerLogs& logs, const LogOptions& options) {
+Result<void> add_server_log(std::string_view text, const std::string& name, ServerLogs& logs,
+                            const LogOptions& options) {
     ServerLogFile file(name, logs, options);
-    if (static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) > most_log_lines)
+    if (static_cast<std::size_t>(std::ranges::count(text, '\n')) > most_log_lines)
         return Diagnostic{{name, 0, 0, 1},
                           "this log exceeds the limit of 20 million lines; leave out the lines of "
                           "other loggers, or check a part of it, which may begin at any line",
@@ -271,7 +271,7 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
         }
         if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
         const bool is_read = is_of_library ? library.take(line) : events.take(line);
-        if (events.problem()) return events.problem();
+        if (events.problem()) return *events.problem();
         // Only an event counts, because the lines of other loggers may have any bytes.
         if (is_read && !is_of_library && !file.may_be_cut_off && !is_utf8(line))
             return Diagnostic{
@@ -296,7 +296,7 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
                                           "names as in --field leader=elected",
                                           printable(doubt.what)),
                               ""};
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace whitewater::tools

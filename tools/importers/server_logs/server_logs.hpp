@@ -136,7 +136,7 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
 
 // Adds the events of a file to `logs`. Returns the first mistake, or nullopt. A last line that was
 // cut off doesn't keep the logs from passing.
-std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
-                                         ServerLogs& logs, const LogOptions& options = {});
+Result<void> add_server_log(std::string_view text, const std::string& name, ServerLogs& logs,
+                            const LogOptions& options = {});
 
 }  // namespace whitewater::tools

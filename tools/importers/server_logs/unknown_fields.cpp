@@ -246,7 +246,7 @@ bool names_group(std::string_view name, std::string_view value) {
     // In region=us-east, the region is the place of a server, and not a group of TiKV.
     if (noun == "region" || noun == "range")
         return value.find_first_not_of(decimal_digits) == std::string_view::npos;
-    return std::find(nouns.begin(), nouns.end(), noun) != nouns.end();
+    return std::ranges::contains(nouns, noun);
 }
 
 // Finds the names with values in a log line that may tell Raft groups apart, such as shard-5 or
@@ -273,7 +273,7 @@ std::vector<LogTag> tags_of(std::string_view line) {
         // The T of 2026-03-01T10:00 is no name.
         const std::string_view value = follows_digit ? "" : tag_value(rest);
         const auto is_same = [name](const LogTag& tag) { return tag.name == name; };
-        if (value.empty() || std::any_of(tags.begin(), tags.end(), is_same)) continue;
+        if (value.empty() || std::ranges::any_of(tags, is_same)) continue;
         if (names_group(name, value) || is_range_with_replica(name, rest)) {
             tags.push_back({.name = name, .value = value, .is_named_like_group = true});
             continue;

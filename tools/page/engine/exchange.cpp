@@ -27,7 +27,7 @@ std::string_view request() {
 sim::Trace trace_in(std::string_view file) {
     Result<sim::Trace> trace = sim::read_trace(as_bytes(file), "trace");
     if (!trace) throw std::runtime_error(trace.errors().front().message);
-    return std::move(trace.value());
+    return std::move(*trace);
 }
 
 // Runs `work`, and returns the table through which JavaScript finds its parts in our memory. No

@@ -72,8 +72,8 @@ using U8 = std::uint8_t;
 using U32 = std::uint32_t;
 
 const sim::Trace& read_next_part() {
-    if (const auto problem = current->parts->read_next())
-        throw std::runtime_error(problem->message);
+    if (const auto done = current->parts->read_next(); !done)
+        throw std::runtime_error(done.errors().front().message);
     return current->parts->so_far().trace;
 }
 
@@ -207,8 +207,8 @@ extern "C" PartTable whitewater_export() {
             scenarios::write_perfetto(trace, all_events, out);
         else if (request() == "shiviz")
             scenarios::write_shiviz(trace, all_events, out);
-        else if (const auto error = scenarios::write_history(trace, "trace", out))
-            throw std::runtime_error(error->message);
+        else if (const auto done = scenarios::write_history(trace, "trace", out); !done)
+            throw std::runtime_error(done.errors().front().message);
         return pieces;
     });
 }

@@ -85,13 +85,13 @@ extern "C" PartTable whitewater_run(std::uint64_t seed, std::int64_t until, int 
         const std::string file(request().substr(0, request().find('\0')));
         const auto scenario = scenarios::parse(request().substr(file.size() + 1), file);
         if (!scenario) return {problems_json(scenario.errors())};
-        const std::vector<Diagnostic> missing = scenarios::missing_features(scenario.value());
+        const std::vector<Diagnostic> missing = scenarios::missing_features(*scenario);
         if (!missing.empty()) return {problems_json(missing)};
         scenarios::RunOptions options;
         options.seed = seed;
         if (until >= 0) options.until = Time{until};
         using enum scenarios::ExplainMode;
-        return simulate(scenario.value(), options, explain != 0 ? with_explanation : findings_only);
+        return simulate(*scenario, options, explain != 0 ? with_explanation : findings_only);
     });
 }
 
@@ -102,9 +102,9 @@ extern "C" PartTable whitewater_judge() {
         const auto judged =
             scenarios::judge(trace, "trace", scenarios::ExplainMode::with_explanation);
         if (!judged) throw std::runtime_error(judged.errors().front().message);
-        return {"[]", scenarios::report_json(
-                          scenarios::report_of(scenarios::findings_to_show(judged.value(), trace),
-                                               trace, judged.value().explanation))};
+        return {"[]",
+                scenarios::report_json(scenarios::report_of(
+                    scenarios::findings_to_show(*judged, trace), trace, judged->explanation))};
     });
 }
 

@@ -270,15 +270,15 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     if (size.value > 1U << 30U) errors.push_back(about("--value-size", "expected at most 1GiB"));
     const bool has_connections = parsed.has("connections");
     LoadSettings settings{
-        .targets = targets.value().servers,
+        .targets = targets->servers,
         .clients = count_within(parsed, "clients", {1, 100'000}, errors),
         .connections = has_connections ? count_within(parsed, "connections", {1, 10'000}, errors)
-                                       : targets.value().servers.size(),
+                                       : targets->servers.size(),
         .lasting = duration_of(parsed, "for", errors),
         .reads = reads.value.value_or(Ratio{}),
         .keys = count_within(parsed, "keys", {1, 1'000'000'000}, errors),
         .value_size = size.value.value_or(0)};
-    if (errors.empty()) errors = strangers_among(targets.value());
+    if (errors.empty()) errors = strangers_among(*targets);
     if (!errors.empty()) return errors;
     return settings;
 }
@@ -310,14 +310,14 @@ int bench_command(const Words& words) {
 
     std::string history;
     const std::string history_file = file_of(parsed, "history");
-    if (!history_file.empty()) settings.value().record = [&](std::string_view l) { history += l; };
+    if (!history_file.empty()) settings->record = [&](std::string_view l) { history += l; };
     if (isatty(STDERR_FILENO) != 0)
-        settings.value().progress = [](Duration so_far, std::uint64_t answers) {
+        settings->progress = [](Duration so_far, std::uint64_t answers) {
             tools::print_err_bytes(fmt::format("\033[K{}s: {} requests per second\r",
                                                so_far.us / 1'000'000, per_second(answers, so_far)));
         };
-    const LoadResult result = run_load(settings.value());
-    if (settings.value().progress) tools::print_err_bytes("\033[K");
+    const LoadResult result = run_load(*settings);
+    if (settings->progress) tools::print_err_bytes("\033[K");
     if (!history_file.empty()) tools::write_file(history_file, history);
     (parsed.has("json") ? print_json : print_text)(result);
     if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);

@@ -199,11 +199,10 @@ int cluster_command(const Words& words) {
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, cluster_help, parsed)) return *code;
     const std::string name = parsed.files.empty() ? "" : parsed.files.front();
-    const auto* const action = std::find_if(actions.begin(), actions.end(),
-                                            [&name](const Action& a) { return a.name == name; });
+    const auto* const action = std::ranges::find(actions, name, &Action::name);
     if (action == actions.end()) {
         std::vector<std::string_view> names(actions.size());
-        std::transform(actions.begin(), actions.end(), names.begin(), std::mem_fn(&Action::name));
+        std::ranges::transform(actions, names.begin(), std::mem_fn(&Action::name));
         return report_errors(
             {about("cluster", fmt::format("expected one of {}{}", fmt::join(names, ", "),
                                           scenarios::did_you_mean(name, names)))});
@@ -218,11 +217,11 @@ int cluster_command(const Words& words) {
     }
     Result<Config> config = load_config(file);
     if (!config) return report_errors(config.errors());
-    if (const auto error = contradiction(parsed, config.value())) return report_errors({*error});
-    const LocalCluster cluster(folder, std::move(config.value()));
+    if (const auto error = contradiction(parsed, *config)) return report_errors({*error});
+    const LocalCluster cluster(folder, std::move(*config));
     const Result<NodeSet> servers =
         servers_for(*action, {parsed.files.begin() + 1, parsed.files.end()}, cluster);
-    return servers ? action->run(cluster, servers.value()) : report_errors(servers.errors());
+    return servers ? action->run(cluster, *servers) : report_errors(servers.errors());
 }
 
 }  // namespace whitewater::server

@@ -107,8 +107,7 @@ int perform(const Parsed& parsed, KvMethod method, const google::protobuf::Messa
             google::protobuf::MessageLite& response) {
     const auto targets = targets_of(parsed);
     if (!targets) return report_errors(targets.errors());
-    return Request(targets.value(), {path_of(method), request.SerializeAsString()})
-        .perform(response);
+    return Request(*targets, {path_of(method), request.SerializeAsString()}).perform(response);
 }
 
 // Adds the exit codes to the help. Returns the exit code if the command ends here.

@@ -67,8 +67,7 @@ LocalCluster::States LocalCluster::states() const {
         state.is_paused = state.process && is_paused(*state.process);
         if (!tls) state.problem = tls.errors().front().message;
         if (!state.process || state.is_paused || !tls) continue;
-        channels
-            .emplace_back(loop, Connection::Target{config_[server].client, tls.value(), seconds(2)})
+        channels.emplace_back(loop, Connection::Target{config_[server].client, *tls, seconds(2)})
             .call({std::string(status_path)}, [&](const Status& status, const std::string& bytes) {
                 fill(state, status, bytes);
                 if (++answers == channels.size()) loop.stop();
@@ -155,7 +154,7 @@ NodeSet LocalCluster::partition() const {
     std::ifstream text(folder_ / "partition");
     const Result<NodeSet> side =
         servers_named({std::istream_iterator<std::string>(text), {}}, config_);
-    return side ? side.value() : NodeSet();
+    return side ? *side : NodeSet();
 }
 
 bool LocalCluster::set_partition(NodeSet side) const {

@@ -37,10 +37,8 @@ Result<Targets> endpoints_of(const Parsed& parsed) {
         return Targets{{Connection::Target{{"127.0.0.1", 2379}}}, Targets::Source::usual_port};
     const Result<Config> config = load_config(file);
     if (!config) return config.errors();
-    Targets targets{
-        {}, Targets::Source::file, config.value().id(), as_client(config.value().client_tls)};
-    for (const ServerConfig& each : config.value().servers)
-        targets.servers.push_back({each.client});
+    Targets targets{{}, Targets::Source::file, config->id(), as_client(config->client_tls)};
+    for (const ServerConfig& each : config->servers) targets.servers.push_back({each.client});
     return targets;
 }
 
@@ -107,8 +105,7 @@ std::optional<Diagnostic> Targets::stranger(const Address& address, const Status
     const bool has_answered = status.code == Code::ok || status.code == Code::unimplemented;
     if (source == Source::endpoints || !has_answered) return std::nullopt;
     etcd::StatusResponse state;
-    const bool is_ours =
-        state.ParseFromString(response) && state.version().find(version_mark) != std::string::npos;
+    const bool is_ours = state.ParseFromString(response) && state.version().contains(version_mark);
     if (is_ours && (source == Source::usual_port || state.header().cluster_id() == cluster))
         return std::nullopt;
     return about(to_text(address),
@@ -129,10 +126,9 @@ Result<Targets> targets_of(const Parsed& parsed) {
     if (given.certificate.empty() != given.key.empty())
         return about("--cert", "a certificate and its --key belong together");
     const bool is_given = !given.authority.empty() || !given.certificate.empty();
-    const Result<Tls> tls = load_tls(is_given ? given : targets.value().usual_tls, TlsRole::client);
+    const Result<Tls> tls = load_tls(is_given ? given : targets->usual_tls, TlsRole::client);
     if (!tls) return tls.errors();
-    for (Connection::Target& server : targets.value().servers)
-        server = {server.address, tls.value(), timeout};
+    for (Connection::Target& server : targets->servers) server = {server.address, *tls, timeout};
     return targets;
 }
 

@@ -29,7 +29,7 @@ void apply_partition(const std::string& file, const Config& config, Server& serv
     std::ifstream text(file);
     const Result<NodeSet> side =
         servers_named({std::istream_iterator<std::string>(text), {}}, config);
-    if (side) return server.partition(side.value());
+    if (side) return server.partition(*side);
     log(Level::warning, "ignored a malformed partition", {{"file", file}});
 }
 
@@ -85,12 +85,11 @@ int serve_command(const Words& words) {
     if (!config) return report_errors(config.errors());
     if (!parsed.has("node"))
         return report_errors({about("--node", "say which server to run, as in --node 1")});
-    const Result<NodeSet> self = servers_named({text_of(parsed, "node")}, config.value());
+    const Result<NodeSet> self = servers_named({text_of(parsed, "node")}, *config);
     if (!self) return report_errors(self.errors());
-    const Result<Server::Certificates> certificates = certificates_of(config.value());
+    const Result<Server::Certificates> certificates = certificates_of(*config);
     if (!certificates) return report_errors(certificates.errors());
-    return run(config.value(), self.value().lowest(), certificates.value(),
-               file_of(parsed, "partition-file"));
+    return run(*config, self->lowest(), *certificates, file_of(parsed, "partition-file"));
 }
 
 }  // namespace whitewater::server

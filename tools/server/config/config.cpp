@@ -167,8 +167,7 @@ class ConfigReader {
         std::set<std::string> seen;
         for (const auto& pair : map) {
             const std::string name = text(pair.first);
-            const auto field = std::find_if(fields.begin(), fields.end(),
-                                            [&name](const Field& f) { return f.name == name; });
+            const auto field = std::ranges::find(fields, name, &Field::name);
             const std::string hint = scenarios::did_you_mean(name, names);
             if (field == fields.end())
                 fail(pair.first.Mark(), fmt::format("unknown setting '{}'{}", name,
@@ -294,13 +293,13 @@ std::uint64_t Config::id() const {
 
 Result<Config> parse_config(const std::string& text, const std::string& file) {
     const Result<std::string_view> plain = plain_text_in(text, file);
-    return plain ? ConfigReader(plain.value(), file).read() : plain.errors();
+    return plain ? ConfigReader(*plain, file).read() : plain.errors();
 }
 
 Result<Config> load_config(const std::string& file) {
     const Result<Bytes> bytes = tools::read_input(file);
     if (!bytes) return bytes.errors();
-    return parse_config(std::string(as_text(bytes.value())), file);
+    return parse_config(std::string(as_text(*bytes)), file);
 }
 
 }  // namespace whitewater::server

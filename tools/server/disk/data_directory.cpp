@@ -31,7 +31,7 @@ const fs::path& created(const fs::path& path) {
 }
 
 struct flock whole_file() {
-    struct flock lock {};
+    struct flock lock{};
     lock.l_type = F_WRLCK;
     return lock;
 }

@@ -20,7 +20,7 @@ Descriptor::~Descriptor() {
 }
 
 std::uint64_t Descriptor::size() const {
-    struct stat status {};
+    struct stat status{};
     if (fstat(number_, &status) != 0) fail("examine");
     return static_cast<std::uint64_t>(status.st_size);
 }

@@ -27,9 +27,7 @@ namespace {
 constexpr std::uint64_t slot_size = 64;
 
 const Start* find(std::span<const Start> starts, const Start& known) {
-    const auto found = std::find_if(starts.begin(), starts.end(), [&known](const Start& start) {
-        return start.token == known.token;
-    });
+    const auto found = std::ranges::find(starts, known.token, &Start::token);
     return found == starts.end() ? nullptr : &*found;
 }
 

@@ -20,8 +20,8 @@ struct Changes {
     std::vector<const kv::KeyRange*> deletions;
 
     bool has(std::string_view key) const {
-        return puts.contains(key) || std::any_of(deletions.begin(), deletions.end(),
-                                                 [key](auto* keys) { return keys->contains(key); });
+        return puts.contains(key) ||
+               std::ranges::any_of(deletions, [key](auto* keys) { return keys->contains(key); });
     }
 };
 
@@ -40,11 +40,10 @@ std::optional<Changes> changes_of(const std::vector<kv::Action>& actions) {
         const std::array branches{changes_of(nested->on_success), changes_of(nested->on_failure)};
         const auto is_known = [&all](std::string_view key) { return all.has(key); };
         for (const std::optional<Changes>& own : branches)
-            if (!own || std::any_of(own->puts.begin(), own->puts.end(), is_known))
-                return std::nullopt;
+            if (!own || std::ranges::any_of(own->puts, is_known)) return std::nullopt;
         for (const std::optional<Changes>& own : branches) {
-            all.puts.insert(own->puts.begin(), own->puts.end());
-            all.deletions.insert(all.deletions.end(), own->deletions.begin(), own->deletions.end());
+            all.puts.insert_range(own->puts);
+            all.deletions.append_range(own->deletions);
         }
     }
     for (const kv::Action& action : actions) {

@@ -45,7 +45,7 @@ bool PeerSession::read_greeting(Reader& from) {
 }
 
 bool PeerSession::receive(ByteView bytes) {
-    unread_.insert(unread_.end(), bytes.begin(), bytes.end());
+    unread_.append_range(bytes);
     Reader from(unread_);
     if (peer_ == nobody && !read_greeting(from)) return false;
     std::size_t used = 0;

@@ -37,7 +37,7 @@ class Socket final : public Connection, public std::enable_shared_from_this<Sock
     }
 
     void send(ByteView bytes) override {
-        queued_.insert(queued_.end(), bytes.begin(), bytes.end());
+        queued_.append_range(bytes);
         if (!has_opened_ || std::exchange(is_writing_, true)) return;
         loop_.post([self = shared_from_this()] { self->write(); });
     }
@@ -235,8 +235,8 @@ void Listener::admit(const std::shared_ptr<Connection>& connection) {
     if (visits_.size() >= settings_.max_visitors) {
         const auto is_unknown = [](const Visit& visit) { return !visit.visitor->is_known(); };
         const auto is_idle = [](const Visit& visit) { return visit.visitor->is_idle(); };
-        auto oldest = std::find_if(visits_.begin(), visits_.end(), is_unknown);
-        if (oldest == visits_.end()) oldest = std::find_if(visits_.begin(), visits_.end(), is_idle);
+        auto oldest = std::ranges::find_if(visits_, is_unknown);
+        if (oldest == visits_.end()) oldest = std::ranges::find_if(visits_, is_idle);
         if (oldest == visits_.end()) return;
         visits_.erase(oldest);
     }

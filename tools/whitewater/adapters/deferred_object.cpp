@@ -12,6 +12,7 @@
 #include <cstring>
 #include <filesystem>
 #include <span>
+#include <utility>
 
 #include "raft/guest/adapter.hpp"
 #include "scenarios/adapters/captured_output.hpp"
@@ -54,7 +55,7 @@ template <class Struct>
 std::vector<Struct> read_structs(Reader& reader) {
     const ByteView bytes = reader.blob();
     std::vector<Struct> structs(bytes.size() / sizeof(Struct));
-    std::copy(bytes.begin(), bytes.end(), reinterpret_cast<std::uint8_t*>(structs.data()));
+    std::ranges::copy(bytes, reinterpret_cast<std::uint8_t*>(structs.data()));
     return structs;
 }
 
@@ -64,12 +65,12 @@ std::vector<Struct> read_structs(Reader& reader) {
 void load_and_describe(const std::string& file, const DeferredObject::Loader& loader,
                        Writer writer) {
     const Result<const ww_raft*> loaded = loader(file);
-    writer.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
+    writer.u8(std::to_underlying(loaded ? LoadOutcome::described : LoadOutcome::refused));
     if (!loaded) return writer.blob(as_bytes(loaded.errors().front().message));
 
     // `raft` and `options` are copies because text_fields_of() takes them as mutable. The parent
     // uses the same function to replace the pointers.
-    ww_raft raft = raft::guest::complete(*loaded.value());
+    ww_raft raft = raft::guest::complete(**loaded);
     std::vector<ww_option> options(raft.options, raft.options + raft.option_count);
     write_structs(&raft, 1, writer);
     write_structs(raft.options, raft.option_count, writer);
@@ -110,7 +111,7 @@ Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::stri
     }
     const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
     if (!description) return description.errors();
-    Reader reader(description.value());
+    Reader reader(*description);
     const auto outcome = static_cast<LoadOutcome>(reader.u8());
     if (outcome == LoadOutcome::crashed)
         return about("--raft", fmt::format("{} ends the process that loads it", file));

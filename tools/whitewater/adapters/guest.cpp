@@ -38,7 +38,7 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
     std::uint64_t hash = hash_text(command);
     for (const std::filesystem::path& name : files_named_by(command, directory))
         if (const Result<Bytes> file = read_file(Guest::copy_of(name)))
-            hash = combine(hash, hash_text(as_text(ByteView(file.value()))));
+            hash = combine(hash, hash_text(as_text(ByteView(*file))));
     return digits_of(hash);
 }
 
@@ -139,7 +139,7 @@ Result<Guest::Adapter> Guest::adapter_in_object(const std::string& file) {
     const Result<std::shared_ptr<DeferredObject>> object =
         DeferredObject::describe(file, programs::load_shared_object);
     if (!object) return object.errors();
-    return Adapter{&object.value()->declared(), object.value()};
+    return Adapter{&object.value()->declared(), *object};
 }
 
 Guest::Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms)
@@ -159,9 +159,8 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     if (!content) return content.errors();
     const Result<Adapter> raft = adapter_in_object(copy_of(file));
     if (!raft) return raft.errors();
-    std::shared_ptr<Guest> guest(new Guest(raft.value(),
-                                           digits_of(hash_text(as_text(ByteView(content.value())))),
-                                           {.file = file}, terms));
+    std::shared_ptr<Guest> guest(
+        new Guest(*raft, digits_of(hash_text(as_text(ByteView(*content)))), {.file = file}, terms));
     guest->raft_.has_only_one_server = guest->is_example_of_one_server();
     return guest;
 }
@@ -189,26 +188,24 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     if (!manifest) return manifest.errors();
     // The builder prints a compiler's errors as they come, so say first what may explain them.
     std::string caveat;
-    if (is_untried(manifest.value(), request.version)) {
-        caveat = fmt::format("{} has been tested only with {}; ", name,
-                             tried_versions(manifest.value()));
+    if (is_untried(*manifest, request.version)) {
+        caveat = fmt::format("{} has been tested only with {}; ", name, tried_versions(*manifest));
         print_err("{}trying {}\n", caveat, request.version);
     }
-    const Result<BuiltAdapter> built = build_adapter(manifest.value(), request);
+    const Result<BuiltAdapter> built = build_adapter(*manifest, request);
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
-    const std::filesystem::path& file = built.value().file;
+    const std::filesystem::path& file = built->file;
     const Result<Adapter> raft = programs::is_shared_object(file)
                                      ? adapter_in_object(file)
                                      : Adapter::from(programs::open_pipe(shell_word(file), name));
     if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
-        .version = version_to_save(manifest.value(), request, *raft.value().declared),
+        .version = version_to_save(*manifest, request, *raft->declared),
         .checkout = request.checkout};
-    std::shared_ptr<Guest> guest(
-        new Guest(raft.value(), digits_of(built.value().hash), source, terms));
-    guest->built_ = built.value();
+    std::shared_ptr<Guest> guest(new Guest(*raft, digits_of(built->hash), source, terms));
+    guest->built_ = *built;
     return guest;
 }
 
@@ -221,7 +218,7 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
         programs::open_pipe(opening + with_copies(command, directory), whole);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
-        new Guest({raft.value()}, hash_of_files_in(command, directory), {.command = whole}, terms));
+        new Guest({*raft}, hash_of_files_in(command, directory), {.command = whole}, terms));
 }
 
 kv::ConsensusFactory Guest::factory() {

@@ -35,7 +35,7 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
     const Result<std::string> text =
         report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
     if (!text) return print_unwritten("--coverage: " + text.errors().front().message);
-    for (const std::string_view line : lines_of(text.value())) digest.notes.emplace_back(line);
+    for (const std::string_view line : lines_of(*text)) digest.notes.emplace_back(line);
 }
 
 }  // namespace

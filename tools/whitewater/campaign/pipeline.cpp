@@ -36,7 +36,7 @@ void Pipeline::count(RunRecord record) {
 
 void Pipeline::count_run(scenarios::ClassifiedRun run) {
     RunRecord record = std::move(unclassified_.extract(run.number).mapped());
-    for (const auto& exemption : run.exemptions) record.result.exemptions.push_back(exemption);
+    record.result.exemptions.append_range(run.exemptions);
     record.keep_only_failures(std::move(run.failures), run.excused);
     for (FailedRun& failed : record.failures) store_.add(failed);
     summary_.add(record);
@@ -81,7 +81,7 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
         notes_on_upstream_bugs(summary_.plan().raft_name, possibly_known_failures());
     // With a base, all pre-existing failures share one line, so that a pull request stays short.
     std::vector<std::string>& lines = options_.simulation.base ? digest.reminders : digest.notes;
-    lines.insert(lines.end(), notes.begin(), notes.end());
+    lines.append_range(notes);
     if (!notes.empty() && !options_.simulation.base)
         digest.reminders.emplace_back("to accept known bugs, read 'whitewater explain known-bugs'");
     return digest;

@@ -31,7 +31,7 @@ std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observ
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
     if (!earlier) return report_errors(earlier.errors());
     folder_.begin(plan_);
-    at_start_ = progress_ = earlier.value();
+    at_start_ = progress_ = *earlier;
     pipeline_.save_and_announce(nullptr);
     if (is_complete()) shrink_while([this] { return !options_.is_interrupted(); });
     watch_ = {};  // finishing the earlier failures doesn't count toward the time of --for

@@ -145,7 +145,7 @@ bool only_resembles_history(std::string_view text) {
 // Returns what an unreadable text seems to be, judging by its first line, and what the user can do.
 const char* advice_for(std::string_view text) {
     const std::string_view line = text.substr(0, text.find('\n'));
-    const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 1; };
+    const auto has_several = [line](char c) { return std::ranges::count(line, c) > 1; };
     if (has_several('='))
         return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
                "must be JSON or CSV";
@@ -223,7 +223,7 @@ bool seem_of_one_run(const std::vector<TraceOrHistory>& recordings) {
         }
     }
     const auto overlap = [](const auto& a, const auto& b) { return a.second >= b.first; };
-    return std::adjacent_find(spans.begin(), spans.end(), overlap) != spans.end();
+    return std::ranges::adjacent_find(spans, overlap) != spans.end();
 }
 
 bool has_violation(const ServerLogs& logs) {
@@ -241,7 +241,7 @@ class InputsReader {
         std::error_code ignored_error;
         if (name == "-" || !std::filesystem::is_directory(name, ignored_error)) {
             if (Result<Bytes> bytes = read_input(name); is_ok_else_report(bytes))
-                take(std::move(bytes.value()), name);
+                take(std::move(*bytes), name);
             return;
         }
         const Result<std::vector<std::string>> files = files_in_folder(name);
@@ -264,7 +264,7 @@ class InputsReader {
         if (seem_of_one_run(inputs_.recordings))
             if (Result<Log> log =
                     linearizability::read_logs(all_histories_, format_, options_.renamings))
-                inputs_.joined = std::move(log.value());
+                inputs_.joined = std::move(*log);
         take_blank_files();
         try_groups();
         return std::move(inputs_);
@@ -299,7 +299,7 @@ class InputsReader {
         options.renamings.emplace_back("group", field);
         ServerLogs apart;
         for (const NamedText& log : logs_)
-            if (add_server_log(log.text, log.file, apart, options)) return std::nullopt;
+            if (!add_server_log(log.text, log.file, apart, options)) return std::nullopt;
         // The other fields that may name a group get their own turn.
         std::erase_if(apart.false_alarm_risks,
                       [](const IgnoredInLogs& risk) { return risk.may_name_group; });
@@ -321,17 +321,15 @@ class InputsReader {
                 inputs_.recordings.push_back({file, std::move(*history)});
                 continue;
             }
-            add_server_log("", file, inputs_.logs, options_);
+            std::ignore = add_server_log("", file, inputs_.logs, options_);
             logs_.push_back({"", file});
         }
     }
 
     template <class T>
     bool is_ok_else_report(const Result<T>& result) {
-        if (!result)
-            inputs_.errors.insert(inputs_.errors.end(), result.errors().begin(),
-                                  result.errors().end());
-        return result.is_ok();
+        if (!result) inputs_.errors.append_range(result.errors());
+        return result.has_value();
     }
 
     // Recognizes a file by its content as a trace, a server's log, or a history, and reads it as
@@ -352,8 +350,9 @@ class InputsReader {
             return inputs_.errors.push_back(about(file, "the file contains no operations"));
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
         if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
-            if (const auto problem = add_server_log(as_text(bytes), file, inputs_.logs, options_))
-                inputs_.errors.push_back(*problem);
+            if (const auto added = add_server_log(as_text(bytes), file, inputs_.logs, options_);
+                !added)
+                inputs_.errors.append_range(added.errors());
             // Keep the text, because try_groups() may read the log again.
             return logs_.push_back({as_text(inputs_.texts.emplace_back(std::move(bytes))), file});
         }

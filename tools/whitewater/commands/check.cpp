@@ -59,8 +59,8 @@ po::options_description check_options() {
     return options;
 }
 
-// Reads the options for checking a history. Returns the first mistake, or nullopt.
-std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
+// Reads the options for checking a history. Stops at the first mistake.
+Result<void> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
     options.model = text_of(parsed, "model");
     options.is_exact = parsed.has("exact");
     options.json = parsed.has("json");
@@ -85,7 +85,7 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
             return about("--budget", "give a time, such as 10s or 500ms");
         options.budget = std::chrono::milliseconds(budget.value->us / 1'000);
     }
-    return std::nullopt;
+    return {};
 }
 
 // Returns the pairs of --field, each of which says what a user's file calls one of our fields,
@@ -102,7 +102,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     for (const std::string& list : parsed.options["field"].as<std::vector<std::string>>()) {
         for (const std::string& pair : split_at_each(list, ',')) {
             const std::string ours = in_lower_case(pair.substr(0, pair.find('=')));
-            const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
+            const bool is_known = fields.contains(' ' + ours + ' ') ||
                                   linearizability::is_known_operation(ours) ||
                                   server_event_named(ours);
             const bool has_yours = pair.size() > ours.size() + 1;  // some text follows the '='
@@ -170,7 +170,7 @@ int check_command(const std::vector<std::string>& words) {
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);
     CheckHistoryOptions options;
-    if (const auto problem = read_options(parsed, options)) return report_errors({*problem});
+    if (const auto done = read_options(parsed, options); !done) return report_errors(done.errors());
     options.command = "whitewater check";
     for (const std::string& word : words) options.command += " " + shell_word(word);
     std::vector<Diagnostic> errors;
@@ -183,13 +183,13 @@ int check_command(const std::vector<std::string>& words) {
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
     if (!renamings) return report_errors(renamings.errors());
-    for (const auto& [ours, theirs] : renamings.value())
+    for (const auto& [ours, theirs] : *renamings)
         if (linearizability::is_known_operation(ours) &&
-            std::count(options.ignore.begin(), options.ignore.end(), theirs) > 0)
+            std::ranges::contains(options.ignore, theirs))
             return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
     Inputs inputs = read_inputs(parsed.files, options.format,
                                 is_together ? HistoryGrouping::together : HistoryGrouping::apart,
-                                {options.ignore, renamings.value()});
+                                {options.ignore, *renamings});
     if (!inputs.errors.empty()) return report_errors(inputs.errors);
     if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
     if (const auto problem = history_option_error(inputs, options))
@@ -199,8 +199,7 @@ int check_command(const std::vector<std::string>& words) {
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",
             counted(inputs.skipped.size(), "file"), inputs.skipped.size() == 1 ? "is" : "are",
             inputs.skipped.front());
-    const auto histories =
-        std::count_if(inputs.recordings.begin(), inputs.recordings.end(), has_operations);
+    const auto histories = std::ranges::count_if(inputs.recordings, has_operations);
     options.is_one_of_several = histories > 1;
     options.fails_together = inputs.joined && !history_passes(*inputs.joined, options);
     scenarios::WorstFinding worst;

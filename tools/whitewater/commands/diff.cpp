@@ -51,13 +51,13 @@ int diff_command(const Words& words) {
     if (!a) report_errors(a.errors());
     if (!b) return report_errors(b.errors());
     if (!a) return exit_code(scenarios::Verdict::usage);
-    const Comparison comparison = compare(a.value(), b.value());
+    const Comparison comparison = compare(*a, *b);
     const int code = comparison.differences.empty() ? 0 : differ_code;
     if (parsed.has("quiet")) return code;
     if (options.width == 0) options.wrap = terminal_width();
     options.name_a = parsed.files[0];
     options.name_b = parsed.files[1];
-    print_lines(format_comparison(a.value(), b.value(), comparison, options));
+    print_lines(format_comparison(*a, *b, comparison, options));
     return code;
 }
 

@@ -41,10 +41,9 @@ std::string planted_bug_command(const std::string& check) {
     if (check.empty()) return {};
     const Result<std::vector<ScenarioFile>> files = find_scenarios({"@bugs"});
     if (!files) return {};
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = load_scenario(file);
-        if (scenario && scenario.value().setup.must &&
-            scenario.value().setup.must->property == check)
+        if (scenario && scenario->setup.must && scenario->setup.must->property == check)
             return "whitewater run " + shell_word(file.name) + " --explain";
     }
     return {};
@@ -56,12 +55,12 @@ std::map<std::string, std::string> demos_by_id() {
     std::map<std::string, std::string> commands;
     const Result<std::vector<ScenarioFile>> files = find_scenarios({"@bug_demos"});
     if (!files) return commands;
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = load_scenario(file);
         if (!scenario) continue;
         scenarios::RunOptions options;
-        options.seed = scenario.value().setup.seed;
-        const scenarios::RunResult result = scenarios::run(scenario.value(), options);
+        options.seed = scenario->setup.seed;
+        const scenarios::RunResult result = scenarios::run(*scenario, options);
         if (result.findings.empty()) continue;
         // The first ID is the earliest broken rule, and the second is the worst finding. If several
         // demos have an ID, the first demo stays.

@@ -55,12 +55,12 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     plan.seeds = seeds_given(parsed.options, errors);
     if (parsed.has("for")) {
         const Result<Duration> time = parse_real_time(text_of(parsed, "for"));
-        if (time) plan.lasting = time.value();
+        if (time) plan.lasting = *time;
         if (!time) errors.push_back(time.errors().front());
     }
     if (parsed.has("shard")) {
         const Result<Shard> shard = parse_shard(text_of(parsed, "shard"));
-        if (shard) plan.shard = shard.value();
+        if (shard) plan.shard = *shard;
         if (!shard) errors.push_back(shard.errors().front());
     }
     if (parsed.has("out") && parsed.has("resume") &&
@@ -77,7 +77,7 @@ std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
     if (outputs.empty()) return {};
     const Words files = paths_of(find_scenarios(parsed.files).value());
-    inputs.insert(inputs.end(), files.begin(), files.end());
+    inputs.append_range(files);
     return output_errors(inputs, outputs);
 }
 
@@ -85,11 +85,11 @@ std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
 std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
-    Result<std::vector<Scenario>> loaded = load_scenarios(files.value(), options.setup);
+    Result<std::vector<Scenario>> loaded = load_scenarios(*files, options.setup);
     if (!loaded) return report_errors(loaded.errors());
-    if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
+    if (const auto code = choose_raft(parsed, options, *loaded)) return code;
     note_sources(parsed, options);
-    plan = plan_of(options, loaded.value(), plan);
+    plan = plan_of(options, *loaded, plan);
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
             return report_errors(errors);
@@ -157,9 +157,9 @@ int explore_command(const Words& words) {
     static_cast<VerdictOptions&>(options) = plan.options;
     Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return report_errors(runs.errors());
-    runs.value().counts_situations = options.has_coverage;
+    runs->counts_situations = options.has_coverage;
     if (parsed.has("print")) {
-        print_lines(print(runs.value().scenario({plan.at(0).seed, 0})));
+        print_lines(print(runs->scenario({plan.at(0).seed, 0})));
         return 0;
     }
     catch_interrupts();
@@ -167,7 +167,7 @@ int explore_command(const Words& words) {
     if (const auto code = folder.lock()) return *code;
     if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
         return report_errors(errors);
-    return run_search(plan, runs.value(), folder, options);
+    return run_search(plan, *runs, folder, options);
 }
 
 }  // namespace whitewater::tools

@@ -18,8 +18,8 @@ namespace {
 Result<std::string> formatted(const std::string& text, const std::string& name) {
     const Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, name);
     if (!parsed) return parsed.errors();
-    for (const Diagnostic& warning : warnings_about(parsed.value())) print_diagnostic(warning);
-    std::string canonical = scenarios::print(parsed.value());
+    for (const Diagnostic& warning : warnings_about(*parsed)) print_diagnostic(warning);
+    std::string canonical = scenarios::print(*parsed);
     // The canonical form can be longer, for example because of "at 9.000s".
     if (canonical != text && !scenarios::parse(canonical, name))
         return about(name,
@@ -44,21 +44,21 @@ int format_command(const Words& words) {
     if (!files) return report_errors(files.errors());
     std::vector<Diagnostic> errors;
     bool all_canonical = true;
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<std::string> text = read_scenario_text(file);
-        const Result<std::string> result = text ? formatted(text.value(), file.name) : text;
+        const Result<std::string> result = text ? formatted(*text, file.name) : text;
         if (!result) {
-            errors.insert(errors.end(), result.errors().begin(), result.errors().end());
+            errors.append_range(result.errors());
             continue;
         }
-        const bool is_unchanged = result.value() == text.value();
+        const bool is_unchanged = *result == *text;
         all_canonical = all_canonical && is_unchanged;
         if (parsed.has("check")) {
             if (!is_unchanged) print_out("{}\n", file.name);
         } else if (!parsed.has("in-place")) {
-            print_lines(result.value());
+            print_lines(*result);
         } else if (!is_unchanged) {
-            write_file(file.path, result.value());
+            write_file(file.path, *result);
         }
     }
     if (!errors.empty()) return report_errors(errors);

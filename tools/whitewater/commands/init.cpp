@@ -76,8 +76,7 @@ bool write_new_files(const init::NewProject& project) {
             }
             written.push_back(name);
         }
-        if (std::count(project.programs.begin(), project.programs.end(), name) > 0)
-            make_executable(name);
+        if (std::ranges::contains(project.programs, name)) make_executable(name);
     }
     for (const std::string& name : written) print_out("wrote {}\n", name);
     return true;
@@ -101,11 +100,10 @@ Result<init::NewProject> plan_for_options(const Parsed& parsed) {
     }
     const Result<init::SkeletonKind> kind = skeleton_kind(parsed);
     if (!kind) return kind.errors();
-    Result<init::NewProject> project =
-        init::plan_project(text_of(parsed, "language"), kind.value());
-    if (kind.value() == init::SkeletonKind::service) return project;  // it has no whitewater.toml
+    Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"), *kind);
+    if (*kind == init::SkeletonKind::service) return project;  // it has no whitewater.toml
     // The last file is whitewater.toml.
-    if (project && is_written(scenarios::project_file, project.value().files.back().second))
+    if (project && is_written(scenarios::project_file, project->files.back().second))
         return project;
     if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
     return project;
@@ -116,7 +114,7 @@ bool try_build() {
     const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
     print_out("building your solution; the first time takes up to a minute\n");
     std::fflush(stdout);
-    return written && run_build(written.value().build.text, ".").has_succeeded;
+    return written && run_build(written->build.text, ".").has_succeeded;
 }
 
 void print_failed_build(const init::NewProject& project) {
@@ -165,16 +163,16 @@ int init_command(const std::vector<std::string>& words) {
     const Result<init::NewProject> project = plan_for_options(parsed);
     if (!project) return report_errors(project.errors());
     // Check all paths before writing any, so that a conflict leaves the project as it was.
-    if (const auto obstacle = first_conflict(project.value())) return report_errors({*obstacle});
-    if (!write_new_files(project.value())) return 0;  // the lost output sets the exit code
+    if (const auto obstacle = first_conflict(*project)) return report_errors({*obstacle});
+    if (!write_new_files(*project)) return 0;  // the lost output sets the exit code
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
-    for (const auto& [name, folder] : project.value().links)
+    for (const auto& [name, folder] : project->links)
         fs::create_directory_symlink(folder, name, left_to_build);
-    if (project.value().builds_at_once && !try_build())
-        print_failed_build(project.value());
+    if (project->builds_at_once && !try_build())
+        print_failed_build(*project);
     else
-        print_next_steps(project.value());
-    print_out("\nThe guide is {}\n", (installed_folder("docs") / project.value().guide).string());
+        print_next_steps(*project);
+    print_out("\nThe guide is {}\n", (installed_folder("docs") / project->guide).string());
     return 0;  // even after a failed build, whose fix may be an edit of whitewater.toml
 }
 

@@ -29,7 +29,7 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
         return std::isalnum(c) != 0 || c == '-' || c == '_';
     };
     constexpr std::size_t longest_name = 100;
-    if (name.size() > longest_name || !std::all_of(name.begin(), name.end(), is_plain))
+    if (name.size() > longest_name || !std::ranges::all_of(name, is_plain))
         return about("--name", "use at most 100 letters, digits, '-', and '_'");
     return std::nullopt;
 }
@@ -42,7 +42,7 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
         if (!project) return project.errors();
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
                                   text_of(parsed, "link"), !parsed.has("no-shrink")};
-        if (auto errors = keep_failure(project.value(), request); !errors.empty()) return errors;
+        if (auto errors = keep_failure(*project, request); !errors.empty()) return errors;
         if (is_interrupted()) break;
     }
     return {};
@@ -83,7 +83,7 @@ int keep_command(const std::vector<std::string>& words) {
     if (!project) return report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
-    const ProjectLock lock(project.value());
+    const ProjectLock lock(*project);
     const std::vector<Diagnostic> errors = keep_each(parsed);
     if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     return errors.empty() ? 0 : report_errors(errors);

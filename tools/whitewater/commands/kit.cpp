@@ -32,7 +32,7 @@ report of each failure. With --from, it looks for the project from that folder, 
 // Prints the report of each cause that the search has found, without its Mermaid diagram.
 void print_reports(const std::string& results) {
     const Result<std::vector<std::string>> folders = entries_of(results + "/failures");
-    for (const std::string& path : folders ? folders.value() : std::vector<std::string>()) {
+    for (const std::string& path : folders ? *folders : std::vector<std::string>()) {
         const scenarios::FailureFolder folder(path);
         if (!folder.has(scenarios::cause_file)) continue;
         std::string report = folder.text_of(scenarios::failure_files::report);
@@ -47,7 +47,7 @@ void print_reports(const std::string& results) {
 // `explore`. `words` are the options, and after "--" the scenarios. After a failure, it prints the
 // reports, because a test runner shows only the output. Returns the exit code.
 int search_for_kit(std::vector<std::string> words) {
-    const auto end_of_options = std::find(words.begin(), words.end(), "--");
+    const auto end_of_options = std::ranges::find(words, "--");
     const bool has_files = words.end() - end_of_options > 1;
     // The kits write each value as --name=value. For a flag such as --swarm, only the key matters.
     std::map<std::string, std::string> options;
@@ -114,7 +114,7 @@ int kit_command(const std::vector<std::string>& words) {
     if (words.size() == 2 && words[0] == "field") {
         const Result<std::vector<std::string>> texts = field_of_manifest(words[1]);
         if (!texts) return report_errors(texts.errors());
-        for (const std::string& text : texts.value()) print_lines(text + "\n");
+        for (const std::string& text : *texts) print_lines(text + "\n");
         return 0;
     }
     const bool wants_help =

@@ -29,10 +29,10 @@ int list_rafts(const Parsed& parsed) {
     if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
     const Result<std::vector<std::string>> names = shipped_libraries();
     if (!names) return report_errors(names.errors());
-    for (const std::string& name : names.value()) {
+    for (const std::string& name : *names) {
         const Result<LibraryManifest> found = manifest_of(name);
         if (!found) return report_errors(found.errors());
-        const LibraryManifest& manifest = found.value();
+        const LibraryManifest& manifest = *found;
         print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
                   manifest.folder.string(), tried_versions(manifest));
     }
@@ -59,13 +59,13 @@ int list_command(const std::vector<std::string>& words) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
     std::vector<Diagnostic> errors;
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = load_scenario(file);
         if (!scenario) {
-            errors.insert(errors.end(), scenario.errors().begin(), scenario.errors().end());
+            errors.append_range(scenario.errors());
             continue;
         }
-        print_out("{:<42}  {}\n", file.name, first_sentence(scenario.value()));
+        print_out("{:<42}  {}\n", file.name, first_sentence(*scenario));
     }
     // A script may run every name that it reads here, so only people are told of the others.
     if (lists_all && terminal_width() != 0)

@@ -47,10 +47,10 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     // Collect these apart, so that a folder without any shard is reported once, and not file by
     // file.
     FoundShards below;
-    for (const std::string& entry : entries.value()) add_shards(entry, depth + 1, below);
+    for (const std::string& entry : *entries) add_shards(entry, depth + 1, below);
     if (below.folders.empty()) return skip("no campaign.json was found in it");
-    found.folders.insert(found.folders.end(), below.folders.begin(), below.folders.end());
-    found.skipped.insert(found.skipped.end(), below.skipped.begin(), below.skipped.end());
+    found.folders.append_range(below.folders);
+    found.skipped.append_range(below.skipped);
 }
 
 // Returns the folders of the shards at or below these paths, and prints what it has skipped. If
@@ -86,7 +86,7 @@ OutputFile page_of_merge(const Parsed& parsed) {
 bool is_out_of_date(const Plan& plan) {
     const Result<scenarios::Project> project = project_here();
     if (!project) return false;
-    const std::string sources = hash_of_tracked_files(project.value().path_of("."));
+    const std::string sources = hash_of_tracked_files(project->path_of("."));
     const bool has_sources = plan.raft.rfind('-') + sources.size() == plan.raft.size();
     return !sources.empty() && has_sources && !plan.raft.ends_with(sources);
 }
@@ -96,19 +96,19 @@ bool is_out_of_date(const Plan& plan) {
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
-    if (is_out_of_date(first.value()))
+    if (is_out_of_date(*first))
         return report_errors({about(folders.front(),
                                     "this search tested other sources than the project has; repeat "
                                     "it, or merge outside the project")});
     // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
-    const SearchSource source(first.value(), current_shard, nullptr);
+    const SearchSource source(*first, current_shard, nullptr);
     Pipeline pipeline(
-        first.value(), source,
+        *first, source,
         {.saving = {.has_fixed_folder_names = true}, .page = PageFile(page_of_merge(parsed).name)});
     Summary& summary = pipeline.summary();
-    summary.expect_bugs(bugs_of_unchanged_release(first.value()));
+    summary.expect_bugs(bugs_of_unchanged_release(*first));
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;
     const auto count_run = [&](RunRecord record) {
@@ -119,8 +119,8 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
         CampaignFolder folder(path);
         const Result<Plan> read = folder.read_plan();
         if (!read) return report_errors(read.errors());
-        const Plan& plan = read.value();
-        if (const std::string other = difference(first.value(), plan); !other.empty())
+        const Plan& plan = *read;
+        if (const std::string other = difference(*first, plan); !other.empty())
             return report_errors({about(path, "unlike the first one, this search has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
             return report_errors({about(path, "this is the same shard as " + same->second)});
@@ -129,11 +129,11 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
         current_shard = path;
         const Result<ShardProgress> progress = folder.read_results(plan, count_run);
         if (!progress) return report_errors(progress.errors());
-        if (!progress.value().is_complete(plan))
+        if (!progress->is_complete(plan))
             summary.note_early_end(Verdict::undecided,
                                    "the shard in " + path + " is unfinished; resume it");
     }
-    const std::uint64_t count = first.value().shard.count;
+    const std::uint64_t count = first->shard.count;
     std::vector<std::uint64_t> missing;
     for (std::uint64_t number = 1; number <= count; ++number)
         if (!shards.contains(number)) missing.push_back(number);
@@ -166,11 +166,11 @@ int merge_command(const std::vector<std::string>& words) {
     outputs.push_back(page_of_merge(parsed));
     const Result<std::vector<std::string>> shards = shards_in(parsed.files);
     if (!shards) return report_errors(shards.errors());
-    for (const std::string& path : shards.value())
+    for (const std::string& path : *shards)
         if (const auto errors = output_errors(CampaignFolder(path).own_files(), outputs);
             !errors.empty())
             return report_errors(errors);
-    return merge_shards(shards.value(), parsed);
+    return merge_shards(*shards, parsed);
 }
 
 }  // namespace whitewater::tools

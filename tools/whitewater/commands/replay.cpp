@@ -58,7 +58,7 @@ Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptio
     plan.scenarios = {{random_scenario_name, ""}};
     const Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return runs.errors();
-    return FailureFile{runs.value().scenario({seed.first, 0}), seed, {}, {}};
+    return FailureFile{runs->scenario({seed.first, 0}), seed, {}, {}};
 }
 
 // Returns the run that the command line names.
@@ -66,7 +66,7 @@ Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
                               SimulationOptions& options) {
     if (parsed.files.empty()) return random_run(parsed, seed.value(), options);
     Result<FailureFile> found = read_failure(parsed.files.front(), options.setup, seed);
-    if (found && seed) found.value().scenario.setup.seed = seed->first;
+    if (found && seed) found->scenario.setup.seed = seed->first;
     return found;
 }
 
@@ -112,36 +112,34 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     const Result<FailureFile> found = named_run(parsed, seed, options);
     if (!found) return report_errors(found.errors());
     const Result<FailureFile> shrunk =
-        parsed.has("original") ? found : shrunk_form(found.value(), options.setup);
+        parsed.has("original") ? found : shrunk_form(*found, options.setup);
     if (!shrunk) return report_errors(shrunk.errors());
-    if (has_base && found.value().folder.empty())
+    if (has_base && found->folder.empty())
         return report_errors({about("--base", "needs a failure folder")});
-    if (const auto error = error_for_property(found.value().saved, found.value().folder);
-        error && has_base)
+    if (const auto error = error_for_property(found->saved, found->folder); error && has_base)
         return report_errors({*error});
     // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
-    if (!debugs && !parsed.has("original") && !found.value().folder.empty())
-        errors = add_other_scenarios(FailureFolder(found.value().folder), options.setup,
-                                     options.scenarios);
+    if (!debugs && !parsed.has("original") && !found->folder.empty())
+        errors =
+            add_other_scenarios(FailureFolder(found->folder), options.setup, options.scenarios);
     if (!errors.empty()) return report_errors(errors);
-    if (const auto error = adopt_options(parsed, found.value(), options))
-        return report_errors({*error});
+    if (const auto error = adopt_options(parsed, *found, options)) return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     // choose_raft() has removed the scenarios that this Raft can't run.
     if (options.scenarios.empty()) return report_nothing_applicable(options);
     options.persistent_workers.reset();  // each run of a replay gets a fresh program
-    if (debugs) return debug_saved_run(found.value(), options, event);
+    if (debugs) return debug_saved_run(*found, options, event);
     catch_interrupts();
     if (has_base)
-        errors = print_verdict_on_base(text_of(parsed, "base"), found.value(),
-                                       options.scenarios.front(), options);
+        errors = print_verdict_on_base(text_of(parsed, "base"), *found, options.scenarios.front(),
+                                       options);
     if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     if (!errors.empty()) return report_errors(errors);
     // For another Raft, replay() compares the two. With --base, the user has chosen the comparison.
-    const bool is_other = !has_base && is_other_raft(found.value(), parsed, options);
-    return replay(found.value(), shrunk.value(), options,
+    const bool is_other = !has_base && is_other_raft(*found, parsed, options);
+    return replay(*found, *shrunk, options,
                   is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
 }
 

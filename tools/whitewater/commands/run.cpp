@@ -54,12 +54,11 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
 // Raft.
 std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& options) {
     const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
-    const Result<FailureFile> shrunk = found ? shrunk_form(found.value(), {}) : found;
+    const Result<FailureFile> shrunk = found ? shrunk_form(*found, {}) : found;
     if (!shrunk) return shrunk.errors();
-    if (const auto error = error_for_property(found.value().saved, found.value().folder))
-        return {*error};
-    if (const auto error = adopt_options(parsed, shrunk.value(), options)) return {*error};
-    const scenarios::Scenario& scenario = shrunk.value().scenario;
+    if (const auto error = error_for_property(found->saved, found->folder)) return {*error};
+    if (const auto error = adopt_options(parsed, *shrunk, options)) return {*error};
+    const scenarios::Scenario& scenario = shrunk->scenario;
     parsed.files = {scenario.source.file};
     if (!options.seeds) options.seeds = Seeds{scenario.setup.seed, scenario.setup.seed};
     return {};
@@ -90,11 +89,11 @@ int run_command(const Words& words) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
     const auto outputs = outputs_given(parsed, {"trace", "html", "junit", "markdown"});
-    if (const auto errors = output_errors(paths_of(files.value()), outputs); !errors.empty())
+    if (const auto errors = output_errors(paths_of(*files), outputs); !errors.empty())
         return report_errors(errors);
-    Result<std::vector<scenarios::Scenario>> loaded = load_scenarios(files.value(), options.setup);
+    Result<std::vector<scenarios::Scenario>> loaded = load_scenarios(*files, options.setup);
     if (!loaded) return report_errors(loaded.errors());
-    options.scenarios = std::move(loaded.value());
+    options.scenarios = std::move(*loaded);
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     catch_interrupts();
     return run_scenarios(options);

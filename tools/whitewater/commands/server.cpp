@@ -14,7 +14,7 @@ int server_command(const Words& words) {
     std::error_code ignored;
     const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", ignored);
     Words all{own.parent_path() / "whitewater-server"};
-    all.insert(all.end(), words.begin(), words.end());
+    all.append_range(words);
     std::vector<char*> arguments;
     for (std::string& word : all) arguments.push_back(word.data());
     arguments.push_back(nullptr);

@@ -34,10 +34,10 @@ bool asks_only_why(scenarios::EventFilter filter) {
 std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return trace.errors();
-    if (auto errors = scenarios::filter_errors(trace.value(), options, file); !errors.empty())
+    if (auto errors = scenarios::filter_errors(*trace, options, file); !errors.empty())
         return errors;
     const auto write = asks_only_why(options) ? write_reasons : write_events;
-    write(trace.value(), options, options.has_colors ? print_bytes : print_lines);
+    write(*trace, options, options.has_colors ? print_bytes : print_lines);
     return {};
 }
 

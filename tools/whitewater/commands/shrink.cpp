@@ -165,16 +165,15 @@ int shrink_command(const Words& words) {
             return report_errors(clashes);
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
     if (!file) return report_errors(file.errors());
-    std::vector<scenarios::Scenario> runnable{file.value().scenario};
-    if (const auto error = error_for_property(file.value().saved, file.value().folder))
+    std::vector<scenarios::Scenario> runnable{file->scenario};
+    if (const auto error = error_for_property(file->saved, file->folder))
         return report_errors({*error});
-    if (const auto error = adopt_options(parsed, file.value(), options))
-        return report_errors({*error});
+    if (const auto error = adopt_options(parsed, *file, options)) return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
     if (runnable.empty()) return report_nothing_applicable(options);
-    file.value().scenario = std::move(runnable.front());
+    file->scenario = std::move(runnable.front());
     catch_interrupts();
-    return Shrink(options, output).run(file.value());
+    return Shrink(options, output).run(*file);
 }
 
 }  // namespace whitewater::tools

@@ -119,11 +119,11 @@ int test_command(const std::vector<std::string>& words) {
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
     // The project's file has its bare name only if it is in the working directory.
-    const bool is_elsewhere = project.value().file != scenarios::project_file;
-    if (is_elsewhere) enter_project(project.value(), parsed);
+    const bool is_elsewhere = project->file != scenarios::project_file;
+    if (is_elsewhere) enter_project(*project, parsed);
 
     TestPlan plan;
-    plan.project = std::move(project.value());
+    plan.project = std::move(*project);
     plan.fails_fast = parsed.has("fail-fast");
     if (const auto code = complete(plan, parsed)) return *code;
     // After a change of directory, use an absolute path, so that printed paths work in the user's

@@ -78,7 +78,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
         OutputFile output{"--output", options.output};
         if (text_of(parsed, "to") == "history") output.kind = FileKind::history;
         const auto clashes = output_errors({options.file}, {output}, Dash::is_standard_output);
-        errors.insert(errors.end(), clashes.begin(), clashes.end());
+        errors.append_range(clashes);
         if (options.output == "-") options.output.clear();
     }
     if (!parsed.has("to")) {
@@ -86,7 +86,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
         return errors;
     }
     const auto name = text_of(parsed, "to");
-    const auto known = std::find(names.begin(), names.end(), name);
+    const auto known = std::ranges::find(names, name);
     if (known == names.end()) {
         const bool is_time = scenarios::read_duration(name).value.has_value();
         std::string hint = scenarios::did_you_mean(name, names);
@@ -105,13 +105,12 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
 }
 
 // Writes the trace in the requested format. Sets `remark` to a hint for the user.
-std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
-                                       const sim::TextOut& out, std::string& remark) {
+Result<void> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
+                          const sim::TextOut& out, std::string& remark) {
     scenarios::EventFilter filter = options.filter;
     const std::string_view format = options.format.name;
     filter.with_arrivals = true;
-    if (format == "history" &&
-        std::any_of(trace.records.begin(), trace.records.end(), kv::is_request_to_force))
+    if (format == "history" && std::ranges::any_of(trace.records, kv::is_request_to_force))
         remark =
             "quorum-loss recovery may lose writes, which a history can't express; check the trace "
             "instead\n";
@@ -137,24 +136,24 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
             "--until, --node, --kind, or --why, or raise --limit\n",
             left);
     }
-    return std::nullopt;
+    return {};
 }
 
 int write_one(const TraceCommandOptions& options) {
     const Result<sim::Trace> trace = load_trace(options.file);
     if (!trace) return report_errors(trace.errors());
-    if (auto errors = scenarios::filter_errors(trace.value(), options.filter, options.file);
+    if (auto errors = scenarios::filter_errors(*trace, options.filter, options.file);
         !errors.empty())
         return report_errors(errors);
     const bool is_printed = options.output.empty();
     std::optional<FileWriter> file;
     if (!is_printed) file.emplace(options.output);
     std::string remark;
-    const auto error = write_format(
-        trace.value(), options,
+    const Result<void> written = write_format(
+        *trace, options,
         [&](std::string_view text) { is_printed ? options.format.print(text) : file->write(text); },
         remark);
-    if (error) return report_errors({*error});
+    if (!written) return report_errors(written.errors());
     if (file) {
         if (const std::string problem = file->commit(); !problem.empty()) {
             print_unwritten(problem);

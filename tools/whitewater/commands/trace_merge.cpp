@@ -33,14 +33,14 @@ Result<Words> journals_in(const Words& paths) {
         }
         const Result<Words> journals = files_below(path, ".journal");
         if (!journals) return journals.errors();
-        names.insert(names.end(), journals.value().begin(), journals.value().end());
-        if (journals.value().empty())
+        names.append_range(*journals);
+        if (journals->empty())
             return about(
                 path,
                 "this folder has no journals; start a new cluster with 'whitewater cluster "
                 "start --trace', or with the setting 'journal'");
     }
-    std::sort(names.begin(), names.end());
+    std::ranges::sort(names);
     return names;
 }
 
@@ -79,9 +79,9 @@ Result<MergedTrace> merge_files(const Words& names) {
         if (is_open) until = now;
         const Result<Bytes> bytes = read_file(name);
         if (!bytes) return bytes.errors();
-        Result<sim::Journal> journal = sim::read_journal(bytes.value(), name);
+        Result<sim::Journal> journal = sim::read_journal(*bytes, name);
         if (!journal) return journal.errors();
-        files.push_back({name, std::move(journal.value()), is_open});
+        files.push_back({name, std::move(*journal), is_open});
     }
     return merge_journals(files, until);
 }
@@ -104,18 +104,18 @@ int trace_merge_command(const Words& words) {
     const NameSource source =
         parsed.options.at("output").defaulted() ? NameSource::derived : NameSource::given;
     const std::vector<Diagnostic> clashes =
-        output_errors(names.value(), {{"--output", output, FileKind::trace, source}});
+        output_errors(*names, {{"--output", output, FileKind::trace, source}});
     if (!clashes.empty()) return report_errors(clashes);
 
-    const Result<MergedTrace> merged = merge_files(names.value());
+    const Result<MergedTrace> merged = merge_files(*names);
     if (!merged) return report_errors(merged.errors());
-    const sim::Trace& trace = merged.value().trace;
-    for (const std::string& remark : merged.value().remarks) print_err("note: {}\n", remark);
+    const sim::Trace& trace = merged->trace;
+    for (const std::string& remark : merged->remarks) print_err("note: {}\n", remark);
     if (write_file(output, as_text(sim::to_binary(trace))))
         print_out(
             "wrote {0}: {1} events from {2} journals\n"
             "check it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",
-            output, trace.records.size(), names.value().size());
+            output, trace.records.size(), names->size());
     return 0;
 }
 

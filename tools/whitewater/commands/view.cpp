@@ -50,23 +50,21 @@ int view_one(const std::string& file, const std::string& page) {
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return report_errors(trace.errors());
     const Result<scenarios::Judgement> judged =
-        scenarios::judge(trace.value(), file, scenarios::ExplainMode::with_explanation);
+        scenarios::judge(*trace, file, scenarios::ExplainMode::with_explanation);
     if (!judged) return report_errors(judged.errors());
-    report_refuted_steps(judged.value().explanation, file);
+    report_refuted_steps(judged->explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
-    scenarios::ReplayReport report =
-        scenarios::report_of(scenarios::findings_to_show(judged.value(), trace.value()),
-                             trace.value(), judged.value().explanation);
-    report.faults = experiment_with_faults(trace.value(), judged.value().explanation);
-    write_page(replay_page(sim::to_binary(trace.value()), report), page);
+    scenarios::ReplayReport report = scenarios::report_of(
+        scenarios::findings_to_show(*judged, *trace), *trace, judged->explanation);
+    report.faults = experiment_with_faults(*trace, judged->explanation);
+    write_page(replay_page(sim::to_binary(*trace), report), page);
     return 0;
 }
 
 // Returns true if the command line names a scenario or a seed, which must be run first. Any other
 // file counts as a trace.
 bool names_run(const Parsed& parsed) {
-    return parsed.has("seed") ||
-           std::any_of(parsed.files.begin(), parsed.files.end(), [](const std::string& file) {
+    return parsed.has("seed") || std::ranges::any_of(parsed.files, [](const std::string& file) {
                return file.ends_with(".scenario") ||
                       (file.starts_with('@') && !std::filesystem::exists(file));
            });

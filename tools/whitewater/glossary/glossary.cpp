@@ -63,7 +63,7 @@ std::vector<SyntaxRow> read_syntax_rows() {
     const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
     std::vector<SyntaxRow> rows;
     std::string table;  // the first cell of the current table's header; empty outside of a table
-    for (std::string line : split_at_each(page ? as_text(page.value()) : "", '\n')) {
+    for (std::string line : split_at_each(page ? as_text(*page) : "", '\n')) {
         if (!line.starts_with('|')) {
             table.clear();
         } else if (table.empty()) {
@@ -88,8 +88,8 @@ const std::vector<SyntaxRow>& syntax_rows() {
 
 bool has_keyword(std::string syntax, const std::string& word) {
     const auto is_mark = [](char mark) { return mark == '`' || mark == '[' || mark == ']'; };
-    std::replace_if(syntax.begin(), syntax.end(), is_mark, ' ');
-    return syntax.find(" " + word + " ") != std::string::npos;
+    std::ranges::replace_if(syntax, is_mark, ' ');
+    return syntax.contains(" " + word + " ");
 }
 
 GlossaryEntry entry_of_table(const char* topic, std::string_view table) {
@@ -110,10 +110,10 @@ std::vector<InstalledScenario> installed_scenarios(const std::string& folder) {
     std::vector<InstalledScenario> found;
     const Result<std::vector<ScenarioFile>> files = find_scenarios({folder});
     if (!files) return found;
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<std::string> text = read_scenario_text(file);
         if (!text) continue;
-        std::string_view rest = text.value();
+        std::string_view rest = *text;
         const std::string comment = take_comment(rest);
         found.push_back({file.name.substr(folder.size() + 1), comment, split_at_each(rest, '\n')});
     }
@@ -201,7 +201,7 @@ std::vector<MarkdownRow> table_in(std::string_view page, std::string_view header
 
 std::string text_about(std::string_view word, const std::vector<MarkdownRow>& rows) {
     for (const MarkdownRow& row : rows)
-        if (std::count(row.words.begin(), row.words.end(), word) > 0) return row.cells[1];
+        if (std::ranges::contains(row.words, word)) return row.cells[1];
     return {};
 }
 
@@ -361,7 +361,7 @@ std::string with_tables_flattened(std::string_view markdown) {
 // Adds each installed adapter with its README, and the options that the README lists.
 void add_adapter_entries(Glossary& entries) {
     const Result<std::vector<std::string>> names = shipped_libraries();
-    for (const std::string& name : names ? names.value() : std::vector<std::string>{}) {
+    for (const std::string& name : names ? *names : std::vector<std::string>{}) {
         const std::string folder = name.substr(1);  // "etcd" for "@etcd"
         const auto file = read_file(installed_folder("guests") / folder / "README.md");
         if (!file) continue;
@@ -421,9 +421,9 @@ const Glossary& glossary() {
         add_adapter_entries(entries);
         add_roles_and_messages(entries);
         for (const Glossary& more : {entries_of_topics_and_recipes(), entries_of_planted_bugs()})
-            entries.insert(entries.end(), more.begin(), more.end());
+            entries.append_range(more);
         const Glossary terms = entries_of_terms(entries);
-        entries.insert(entries.begin(), terms.begin(), terms.end());
+        entries.insert_range(entries.begin(), terms);
         return entries;
     }();
     return whole;
@@ -471,7 +471,7 @@ std::vector<std::string> similar_words(const std::string& word) {
     }
     std::vector<std::string> words;
     for (const auto& [distance, similar] : by_distance)
-        if (words.size() < most_words && std::count(words.begin(), words.end(), similar) == 0)
+        if (words.size() < most_words && !std::ranges::contains(words, similar))
             words.push_back(similar);
     return words;
 }

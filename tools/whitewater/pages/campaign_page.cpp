@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "kv/store/trace_schema.hpp"
@@ -150,8 +151,7 @@ std::string relative_url(std::string_view path) {
     std::string address = "./";
     for (const char c : path) {
         const auto byte = static_cast<unsigned char>(c);
-        const bool is_plain =
-            std::isalnum(byte) != 0 || std::string_view("/._-").find(c) != std::string_view::npos;
+        const bool is_plain = std::isalnum(byte) != 0 || std::string_view("/._-").contains(c);
         address += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
     }
     return address;
@@ -271,7 +271,7 @@ class FindingList {
         std::string facts;
         for (const std::string& fact : finding.facts)
             facts += "<span class=\"fact\">" + html_of(fact, longest_fact) + "</span>";
-        const std::string_view kind = kind_names[static_cast<std::size_t>(finding.kind)];
+        const std::string_view kind = kind_names[std::to_underlying(finding.kind)];
         const char* const open_attribute = list_.empty() ? " open" : "";
         const std::string title =
             has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "";
@@ -324,9 +324,8 @@ std::string group_of(std::string_view name, std::string_view title,
                      const std::vector<CampaignPage::Item>& items) {
     if (items.empty()) return {};
     constexpr std::size_t long_remark = 16;  // shorter ones fit in several columns
-    const bool are_short = std::all_of(
-        items.begin(), items.end(),
-        [](const CampaignPage::Item& item) { return item.remark.size() < long_remark; });
+    const bool are_short = std::ranges::all_of(
+        items, [](const CampaignPage::Item& item) { return item.remark.size() < long_remark; });
     return fmt::format("<div class=\"{}{}\"><h3>{}</h3>{}</div>\n", name, are_short ? " short" : "",
                        title, list_of(items));
 }
@@ -360,7 +359,7 @@ std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
         "<title>{0} · Whitewater</title>\n<style>{1}</style>\n"
         "<header class=\"{2}\"><p class=\"brand\">Whitewater search</p><h1>{0}</h1>\n"
         "<p class=\"figures\">{3}</p>\n",
-        html_of(page.verdict), campaign_style, state_names[static_cast<std::size_t>(page.state)],
+        html_of(page.verdict), campaign_style, state_names[std::to_underlying(page.state)],
         html_of(page.figures));
     for (const std::string& fact : page.facts)
         html += fmt::format("<p class=\"quiet\">{}</p>\n", html_of(fact));

@@ -52,7 +52,7 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
                                      "known", "gone", "fixed"};
     const scenarios::Finding& finding = failure.finding;
     // An ID from --known has no finding of its own. Its verdict is `passed`, and becomes null.
-    return {{"status", statuses[static_cast<std::size_t>(failure.status)]},
+    return {{"status", statuses[std::to_underlying(failure.status)]},
             {"id", finding.id},
             {"title", title_of(failure)},
             {"verdict",
@@ -97,8 +97,7 @@ void sort_by_status(std::vector<ListedFailure>& failures,
         return std::pair(std::max(failure.status, ListedFailure::Status::is_new),
                          urgency_within_status(failure));
     };
-    std::stable_sort(failures.begin(), failures.end(),
-                     [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(failures, {}, rank);
 }
 
 }  // namespace
@@ -131,7 +130,7 @@ std::string label_of(const ListedFailure& failure) {
     if (failure.fails() && failure.sums_up_others()) return "FAIL";
     constexpr std::array labels = {"FAIL",  "NEW",  "inconclusive", "pre-existing",
                                    "known", "gone", "fixed"};
-    return labels[static_cast<std::size_t>(failure.status)];
+    return labels[std::to_underlying(failure.status)];
 }
 
 std::string title_of(const ListedFailure& failure) {
@@ -161,8 +160,8 @@ std::string line_of_all(ListedFailure::Status status, const std::vector<ListedFa
     std::set<std::string> files;
     for (const ListedFailure& failure : named) {
         const std::string title = title_of(failure);
-        files.insert(failure.scenario_files.begin(), failure.scenario_files.end());
-        if (failure.scenario_files.empty() && std::count(names.begin(), names.end(), title) == 0)
+        files.insert_range(failure.scenario_files);
+        if (failure.scenario_files.empty() && !std::ranges::contains(names, title))
             names.push_back(title);
     }
     if (!files.empty())
@@ -215,7 +214,7 @@ std::vector<std::string> facts_about(const ListedFailure& failure, Length length
                                     harm->folder));
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same invariant: ", failure.advice, length);
-    for (const std::string& sentence : resemblance_sentences(failure)) facts.push_back(sentence);
+    facts.append_range(resemblance_sentences(failure));
     return facts;
 }
 
@@ -255,7 +254,7 @@ nlohmann::ordered_json to_json(const Digest& digest) {
                              {"called", was_called},
                              {"missed_lines", missed_lines}});
     std::vector<std::string> notes = digest.notes;
-    notes.insert(notes.end(), digest.reminders.begin(), digest.reminders.end());
+    notes.append_range(digest.reminders);
     // Programs for earlier versions may expect that there is always a note.
     notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));
     auto untried = nlohmann::ordered_json::array();

@@ -30,7 +30,7 @@ void append_to_step_summary(const std::string& file, const std::string& markdown
         std::filesystem::exists(file, ignored) ? read_file(file, limit) : Result<Bytes>(Bytes());
     if (!earlier)
         return print_unwritten("cannot add to " + file + ": " + earlier.errors().front().message);
-    std::string text(as_text(earlier.value()));
+    std::string text(as_text(*earlier));
     text += (text.empty() ? "" : "\n\n") + markdown;
     if (text.size() >= limit)
         return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");

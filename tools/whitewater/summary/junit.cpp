@@ -81,8 +81,7 @@ namespace {
 
 // Returns the case with this name, after adding it if there is none.
 JunitCase& case_named(const std::string& name, std::vector<JunitCase>& cases) {
-    const auto found = std::find_if(cases.begin(), cases.end(),
-                                    [&name](const JunitCase& test) { return test.name == name; });
+    const auto found = std::ranges::find(cases, name, &JunitCase::name);
     return found != cases.end() ? *found : cases.emplace_back(JunitCase{name});
 }
 
@@ -99,7 +98,7 @@ void add_failure(const ListedFailure& failure, const Occurrence& there, JunitCas
                                               : " in " + counted(there.runs, "run");
     if (!there.example.empty()) heading += ", " + there.example;
     std::vector<std::string> lines{heading + ": " + there.sentence, there.command, failure.folder};
-    for (const std::string& fact : facts_about(failure, Length::brief)) lines.push_back(fact);
+    lines.append_range(facts_about(failure, Length::brief));
     for (const std::string& line : lines)
         if (!line.empty()) test.details += "  " + printable(line) + "\n";
 }

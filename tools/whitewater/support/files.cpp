@@ -23,15 +23,15 @@ std::uint64_t known_size_of(const std::string& name) {
     return is_unknown ? 0 : size;
 }
 
-std::optional<Diagnostic> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
-                                      Bytes& bytes) {
+Result<void> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
+                         Bytes& bytes) {
     if (file == nullptr)
         return about(name, fmt::format("cannot open the file: {}", std::strerror(errno)));
     std::array<std::uint8_t, 1 << 16> block;
     std::size_t count = 0;
     while (bytes.size() <= most && (count = std::fread(block.data(), 1, block.size(), file)) > 0)
         bytes.insert(bytes.end(), block.data(), block.data() + count);
-    if (std::ferror(file) == 0) return std::nullopt;
+    if (std::ferror(file) == 0) return {};
     return about(name, fmt::format("cannot read the file: {}", std::strerror(errno)));
 }
 
@@ -39,7 +39,7 @@ Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
     Bytes bytes;
     bytes.reserve(std::min(known_size_of(name), most));
     const OpenFile file(std::fopen(name.c_str(), "rb"), std::fclose);
-    if (const auto error = read_blocks(file.get(), name, most, bytes)) return *error;
+    if (const auto done = read_blocks(file.get(), name, most, bytes); !done) return done.errors();
     return bytes;
 }
 

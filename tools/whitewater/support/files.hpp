@@ -23,8 +23,8 @@ using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
 std::uint64_t known_size_of(const std::string& name);
 // Appends blocks of the file until it ends, or until `bytes` has more than `most`. `file` is null
 // if fopen() has just failed.
-std::optional<Diagnostic> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
-                                      Bytes& bytes);
+Result<void> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
+                         Bytes& bytes);
 
 // Replaces a whole file. If that fails, the old file stays, standard error says why, the exit code
 // will not be 0, and the result is false.

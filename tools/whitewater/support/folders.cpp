@@ -70,7 +70,7 @@ Result<std::vector<std::string>> entries_of(const std::string& folder) {
          entry.increment(error))
         paths.push_back(entry->path());
     if (error) return about(folder, "cannot read this folder: " + error.message());
-    std::sort(paths.begin(), paths.end());
+    std::ranges::sort(paths);
     return paths;
 }
 
@@ -81,7 +81,7 @@ Result<std::vector<std::string>> files_below(const std::string& folder,
     const Result<std::vector<std::string>> entries = entries_of(folder);
     if (!entries) return entries.errors();
     std::vector<std::string> files;
-    for (const std::string& path : entries.value()) {
+    for (const std::string& path : *entries) {
         std::error_code ignored;
         const bool is_folder = fs::is_directory(path, ignored);
         if (!is_folder && fs::path(path).extension() != extension) continue;
@@ -92,11 +92,11 @@ Result<std::vector<std::string>> files_below(const std::string& folder,
         else if (fs::is_symlink(path, ignored))  // it may lead in a circle
             print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
         else if (const Result<std::vector<std::string>> below = files_below(path, extension))
-            files.insert(files.end(), below.value().begin(), below.value().end());
+            files.append_range(*below);
         else
             return below.errors();
     }
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     return files;
 }
 
@@ -118,7 +118,7 @@ Result<std::vector<std::string>> files_in_folder(const std::string& folder) {
         const Result<std::vector<std::string>> entries =
             history ? std::vector<std::string>{*history} : entries_of(path);
         if (!entries) return entries.errors();
-        for (const std::string& entry : entries.value())
+        for (const std::string& entry : *entries)
             if (!is_system_junk(entry) && fs::path(entry).filename() != ".git")
                 waiting.insert(fs::is_symlink(entry, ignored) ? waiting.end() : waiting.begin(),
                                entry);

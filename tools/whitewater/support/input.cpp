@@ -47,7 +47,7 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
     Bytes bytes(std::min(usual_ratio * packed.size(), max_input_bytes));
     std::size_t size = 0;
     // Zero bytes after the last member are only padding.
-    while (std::any_of(packed.begin(), packed.end(), [](std::uint8_t byte) { return byte != 0; })) {
+    while (std::ranges::any_of(packed, [](std::uint8_t byte) { return byte != 0; })) {
         std::size_t bytes_read = 0;
         std::size_t bytes_written = 0;
         const libdeflate_result result = libdeflate_gzip_decompress_ex(
@@ -91,7 +91,7 @@ Result<Bytes> from_utf16(Bytes wide, const std::string& name) {
     ::iconv_close(converter);
     bytes.resize(bytes.size() - room);
     if (!is_malformed) return bytes;
-    return Diagnostic{{name, 1 + static_cast<int>(std::count(bytes.begin(), bytes.end(), '\n'))},
+    return Diagnostic{{name, 1 + static_cast<int>(std::ranges::count(bytes, '\n'))},
                       "this file begins like UTF-16, but this line isn't; save it as UTF-8",
                       ""};
 }
@@ -104,7 +104,7 @@ void strip_file_markers(Bytes& bytes) {
     while (!bytes.empty() && (bytes.back() == 0 || bytes.back() == end_of_dos_file))
         bytes.pop_back();
     if (!as_text(bytes).contains("\n"))
-        std::replace(bytes.begin(), bytes.end(), std::uint8_t{'\r'}, std::uint8_t{'\n'});
+        std::ranges::replace(bytes, std::uint8_t{'\r'}, std::uint8_t{'\n'});
 }
 
 }  // namespace
@@ -113,7 +113,7 @@ bool is_binary_data(ByteView bytes) {
     constexpr std::size_t tested_bytes = 64;
     if (bytes.empty() || sim::is_binary_trace(bytes)) return false;
     std::string_view start = after_zeros(bytes).substr(0, tested_bytes);
-    return start.empty() || take_line(start).find('\0') != std::string_view::npos;
+    return start.empty() || take_line(start).contains('\0');
 }
 
 Result<Bytes> read_input(const std::string& name) {
@@ -121,22 +121,23 @@ Result<Bytes> read_input(const std::string& name) {
     const OpenFile named(name == "-" ? nullptr : std::fopen(name.c_str(), "rb"), std::fclose);
     std::FILE* const file = name == "-" ? stdin : named.get();
     Bytes bytes;
-    if (const auto error = read_blocks(file, name, 0, bytes)) return *error;
+    if (const auto done = read_blocks(file, name, 0, bytes); !done) return done.errors();
     // A log may follow a block of zeros, but /dev/zero has none.
     const bool is_hole = size != 0 && size <= max_input_bytes && after_zeros(bytes).empty();
     if (is_binary_data(bytes) && !is_hole && !is_gzip(bytes) && !is_utf16(bytes)) return bytes;
     // A known size rejects a large file at once. A pipe fails once it has given too much.
     if (size > max_input_bytes) return too_large_input(name);
     bytes.reserve(size);
-    if (const auto error = read_blocks(file, name, max_input_bytes, bytes)) return *error;
+    if (const auto done = read_blocks(file, name, max_input_bytes, bytes); !done)
+        return done.errors();
     if (bytes.size() > max_input_bytes) return too_large_input(name);
     return decoded_input(std::move(bytes), name);
 }
 
 Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
     Result<Bytes> input = is_gzip(bytes) ? unpacked(bytes, name) : std::move(bytes);
-    if (input && is_utf16(input.value())) input = from_utf16(std::move(input.value()), name);
-    if (input && !sim::is_binary_trace(input.value())) strip_file_markers(input.value());
+    if (input && is_utf16(*input)) input = from_utf16(std::move(*input), name);
+    if (input && !sim::is_binary_trace(*input)) strip_file_markers(*input);
     return input;
 }
 

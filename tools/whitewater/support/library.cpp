@@ -33,9 +33,9 @@ fs::path library_folder() {
 Result<Words> names_in(const fs::path& library) {
     Result<Words> names = files_below(library, extension);
     if (!names) return names;
-    for (std::string& name : names.value())
+    for (std::string& name : *names)
         name = fs::path(name).lexically_relative(library).replace_extension().generic_string();
-    std::sort(names.value().begin(), names.value().end());
+    std::ranges::sort(*names);
     return names;
 }
 
@@ -76,7 +76,7 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
     const fs::path library =
         is_apart ? installed_folder(top.c_str()).parent_path() : library_folder();
     const Result<Words> found = names_in(is_apart ? library / top : library);
-    Words names = found ? found.value() : Words();
+    Words names = found ? *found : Words();
     for (std::string& name : names)
         if (is_apart) name = fmt::format("{}/{}", top, name);
     if (names.empty())
@@ -113,7 +113,7 @@ std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& fi
     if (!found)
         return fmt::format("{}: {}", found.errors().front().place.file,
                            found.errors().front().message);
-    const Words& names = found.value();
+    const Words& names = *found;
     for (const std::string& name : names) {
         const std::string file = (fs::path(path) / name).string().append(extension);
         files.push_back({file, file});
@@ -138,9 +138,9 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
 Result<std::string> read_scenario_text(const ScenarioFile& file) {
     const Result<Bytes> bytes = read_file(file.path, scenarios::max_scenario_bytes);
     if (!bytes) return bytes.errors();
-    if (bytes.value().size() > scenarios::max_scenario_bytes)
-        return scenarios::oversized_scenario(as_text(bytes.value()), file.path);
-    return std::string(as_text(bytes.value()));
+    if (bytes->size() > scenarios::max_scenario_bytes)
+        return scenarios::oversized_scenario(as_text(*bytes), file.path);
+    return std::string(as_text(*bytes));
 }
 
 std::string field_of_comment(std::string_view scenario, std::string_view name) {

@@ -16,7 +16,7 @@ using scenarios::Scenario;
 Result<Scenario> load_scenario(const ScenarioFile& file) {
     const Result<std::string> text = read_scenario_text(file);
     if (!text) return text.errors();
-    Result<Scenario> scenario = scenarios::parse_with_hints(text.value(), file.name);
+    Result<Scenario> scenario = scenarios::parse_with_hints(*text, file.name);
     if (scenario || !file.name.ends_with(".trace")) return scenario;
     return about(file.name, "this is a trace; use 'whitewater replay' or 'whitewater view'");
 }
@@ -26,19 +26,16 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
     std::vector<Scenario> loaded;
     std::vector<Diagnostic> errors;
     std::vector<Diagnostic> warnings;
-    const auto add = [](std::vector<Diagnostic>& to, const std::vector<Diagnostic>& diagnostics) {
-        to.insert(to.end(), diagnostics.begin(), diagnostics.end());
-    };
     for (const ScenarioFile& file : files) {
         Result<Scenario> parsed = load_scenario(file);
         if (!parsed) {
-            add(errors, parsed.errors());
+            errors.append_range(parsed.errors());
             continue;
         }
-        add(errors, scenarios::override_setup(parsed.value(), settings));
-        add(errors, scenarios::missing_features(parsed.value()));
-        add(warnings, scenarios::warnings_about(parsed.value()));
-        loaded.push_back(std::move(parsed.value()));
+        errors.append_range(scenarios::override_setup(*parsed, settings));
+        errors.append_range(scenarios::missing_features(*parsed));
+        warnings.append_range(scenarios::warnings_about(*parsed));
+        loaded.push_back(std::move(*parsed));
     }
     if (!errors.empty()) return errors;
     for (const Diagnostic& warning : warnings) print_diagnostic(warning);
@@ -48,7 +45,7 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
 Result<sim::Trace> load_trace(const std::string& file) {
     const Result<Bytes> bytes = read_input(file);
     if (!bytes) return bytes.errors();
-    Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    Result<sim::Trace> trace = sim::read_trace(*bytes, file);
     if (trace || !file.ends_with(".scenario")) return trace;
     return about(file,
                  "this is a scenario; for its trace, use 'whitewater run FILE --trace run.trace'");

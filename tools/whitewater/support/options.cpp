@@ -42,7 +42,7 @@ std::string short_help(std::string_view about, const po::options_description& op
     for (const auto& option : options.options()) {
         const std::string& name = option->long_name();
         if (options.options().size() > max_unfiltered_options &&
-            std::count(everyday_options.begin(), everyday_options.end(), name) == 0)
+            !std::ranges::contains(everyday_options, name))
             continue;
         const std::string form = fmt::format("  --{} {} ", name, option->format_parameter());
         const std::string line = fmt::format("{:<{}}{}", form, description_column,
@@ -84,7 +84,7 @@ std::optional<int> parse_words(const Words& words, const po::options_description
         print_err_lines(help.usage + "\n");
         return scenarios::exit_code(scenarios::Verdict::usage);
     }
-    if (parsed.has("help") && std::count(words.begin(), words.end(), "-h") > 0) {
+    if (parsed.has("help") && std::ranges::contains(words, "-h")) {
         print_lines(fmt::format("{}\n\n{}", help.usage, short_help(help.about, options)));
         return 0;
     }

@@ -122,7 +122,7 @@ bool holds_replay_page(std::string_view text) {
 bool holds_scenario(std::string_view text, const std::string& name) {
     if (name.ends_with(".scenario")) return true;
     const Result<scenarios::Scenario> scenario = scenarios::parse(text, name);
-    return scenario && !scenario.value().steps.empty();
+    return scenario && !scenario->steps.empty();
 }
 
 // detect_format() alone accepts any JSON, such as an export for Perfetto, and any Markdown.
@@ -130,7 +130,7 @@ bool holds_history(std::string_view text, const std::string& name) {
     if (name.ends_with(".edn") || name.ends_with(".jsonl"))
         return linearizability::detect_format(text).has_value();
     const Result<linearizability::Log> log = linearizability::read_logs({{text, name}});
-    return log && !log.value().operations.empty();
+    return log && !log->operations.empty();
 }
 
 }  // namespace
@@ -138,10 +138,9 @@ bool holds_history(std::string_view text, const std::string& name) {
 FileKind kind_of_file(const std::string& name) {
     const Result<Bytes> bytes = read_input(name);
     if (!bytes) return FileKind::other;
-    if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()))
-        return FileKind::trace;
+    if (sim::is_binary_trace(*bytes) || sim::is_text_trace(*bytes)) return FileKind::trace;
     // The readers of histories skip an event that is cut off, so the first MiB is enough.
-    const std::string_view text = as_text(bytes.value()).substr(0, std::size_t{1} << 20);
+    const std::string_view text = as_text(*bytes).substr(0, std::size_t{1} << 20);
     if (text.starts_with(start_of_campaign_page)) return FileKind::campaign_page;
     if (holds_replay_page(text)) return FileKind::replay_page;
     if (holds_scenario(text, name)) return FileKind::scenario;

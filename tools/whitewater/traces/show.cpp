@@ -166,7 +166,7 @@ class EventPrinter {
     }
 
     std::string count_of_causes() const {
-        const auto shown = std::count(selected_.begin(), selected_.end(), true);
+        const auto shown = std::ranges::count(selected_, true);
         const std::uint64_t events = shown == 0 ? 0 : static_cast<std::uint64_t>(shown) - 1;
         constexpr std::uint64_t many_events = 200;
         const bool is_long = events > many_events && options_.from == Time{0};

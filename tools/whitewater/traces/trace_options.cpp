@@ -22,7 +22,7 @@ std::vector<std::string> items_of(const po::variables_map& given, const char* na
     std::vector<std::string> parts;
     if (given.count(name) == 0) return parts;
     for (const std::string& list : given[name].as<Words>())
-        for (const std::string& part : split_at_each(list + ',', ',')) parts.push_back(part);
+        parts.append_range(split_at_each(list + ',', ','));
     return parts;
 }
 

@@ -249,7 +249,7 @@ bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const 
     const NodeSet holders = durable_holders(entry, voters);
     for (const NodeId id : voters - holders)
         if (own.contains(id) || servers_[id.value].disk.log().last() > entry) return false;
-    return std::all_of(in_use.begin(), in_use.end(), [&](const ConfigurationEntry& members) {
+    return std::ranges::all_of(in_use, [&](const ConfigurationEntry& members) {
         return quorums_.meets_every_election(holders, members.configuration);
     });
 }

@@ -64,12 +64,11 @@ bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) con
         return each.id < entry && each.configuration == s.configuration;
     };
     return !s.disk.holds(entry) &&
-           (!has({Evidence::changes}) ||
-            std::any_of(configurations_.begin(), configurations_.end(), is_in_use));
+           (!has({Evidence::changes}) || std::ranges::any_of(configurations_, is_in_use));
 }
 
 bool Checkers::has_leader_with(EntryId entry) const {
-    return std::any_of(servers_.begin(), servers_.end(), [entry](const ObservedServer& other) {
+    return std::ranges::any_of(servers_, [entry](const ObservedServer& other) {
         return other.role == Role::leader && other.log.holds(entry);
     });
 }
@@ -82,8 +81,8 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     s.configuration = o.configuration;
     s.configured = o.entry.index;
     const bool is_in_doubt = may_use_earlier_entry(s, o.entry);
-    auto place = std::partition_point(configurations_.begin(), configurations_.end(),
-                                      [&o](const auto& each) { return each.id < o.entry; });
+    auto place = std::ranges::partition_point(configurations_,
+                                              [&o](const auto& each) { return each.id < o.entry; });
     if (place != configurations_.end() && place->id == o.entry) {
         // n2 has the members of a snapshot up to entry 5, and installs one up to entry 7. Until it
         // has restored that, it may name entry 5 for the new members, which corrects nothing.

@@ -63,8 +63,7 @@ void Checkers::elected(ObservedServer& s) {
     leader_completeness_at_election(s);
     quorum_recount_of_votes(s);
     if (election_in(s.term) != nullptr) return;
-    const auto after = std::upper_bound(elections_.begin(), elections_.end(), s.term,
-                                        [](Term t, const Election& e) { return t < e.term; });
+    const auto after = std::ranges::upper_bound(elections_, s.term, {}, &Election::term);
     elections_.insert(after, {s.term, s.self, s.log.tail(committed_.last().index), event_});
 }
 

@@ -13,8 +13,8 @@ namespace whitewater::raft {
 
 void ElectionPermits::receive(NodeId sender, std::uint64_t sent) {
     if (messages.empty() || sent > messages.back().sent) return;
-    const auto message = std::partition_point(messages.begin(), messages.end(),
-                                              [sent](const Message& m) { return m.sent < sent; });
+    const auto message =
+        std::ranges::partition_point(messages, [sent](const Message& m) { return m.sent < sent; });
     if (message->sent != sent) return;
     if (message->may_grant) pre_votes.insert(sender);
     is_successor |= message->may_transfer;

@@ -193,8 +193,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
          is_saved && s.disk.last_on_entering_term() >= entry.index},
         {FindingFact::replaced_by_later_leader,
          !is_saved && was_sent && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
-        {FindingFact::no_vote_for_worse_log,
-         std::none_of(s.supported.begin(), s.supported.end(), is_worse)}};
+        {FindingFact::no_vote_for_worse_log, std::ranges::none_of(s.supported, is_worse)}};
 }
 
 // persisted_before_sent, for requests of candidates and leaders. A server that forgets its term

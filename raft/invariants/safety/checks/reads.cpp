@@ -47,7 +47,7 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
     if (read.arrived == 0 || !lease_holders_.is_empty()) return;
     count_comparison(Check::read_is_confirmed);
     const NodeSet leaders = leaders_behind(read);
-    const auto is_confirmed_by_messages = [&](std::uint64_t Receipts::Latest::*moment) {
+    const auto is_confirmed_by_messages = [&](std::uint64_t Receipts::Latest::* moment) {
         for (const NodeId id : leaders) {
             const NodeSet senders = server(id).receipts.since(read.arrived, moment);
             if (has_confirmed(server(id), senders, read.arrived)) return true;

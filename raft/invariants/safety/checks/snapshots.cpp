@@ -142,8 +142,7 @@ const ConfigurationEntry* Checkers::known_configuration_at(EntryId last) const {
     const ConfigurationEntry& known = configuration_at(log, last.index);
     // A leader corrects a wrong guess once it has saved the entry, unless it passes through that
     // configuration within one call.
-    const bool is_guess =
-        std::count(configurations_in_doubt_.begin(), configurations_in_doubt_.end(), known.id) > 0;
+    const bool is_guess = std::ranges::contains(configurations_in_doubt_, known.id);
     if (is_guess && !has({Evidence::changes})) return nullptr;
     // n1 applies the members of entry 5, and takes a snapshot in the same call. No status has shown
     // those members yet.

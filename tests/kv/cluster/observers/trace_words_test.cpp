@@ -110,7 +110,7 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
         EXPECT_TRUE(i == 0 || row.kind > schema.kinds[i - 1].kind) << row.name;
         if (row.label.empty()) continue;
         const auto is_it = [&row](const auto& list) { return list.name == row.label; };
-        EXPECT_TRUE(std::any_of(schema.labels.begin(), schema.labels.end(), is_it)) << row.label;
+        EXPECT_TRUE(std::ranges::any_of(schema.labels, is_it)) << row.label;
     }
     EXPECT_EQ(schema.kinds.back().kind, static_cast<sim::Kind>(TraceKind::forced));
     EXPECT_EQ(schema.fields.size(), static_cast<std::size_t>(Field::deadline) + 1);
@@ -132,7 +132,7 @@ TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
         for (const std::string& name : {kind.label, kind.a, kind.b})
             if (!name.empty()) fields.append(fields.empty() ? "" : ", ").append(name);
         const std::string row = "`" + kind.name + "(" + fields + ")`";
-        EXPECT_NE(section.find(row), std::string::npos) << row;
+        EXPECT_TRUE(section.contains(row)) << row;
         ++rows;
     }
     std::size_t written = 0;

@@ -11,8 +11,7 @@ template <class Select>
 std::string ids_in(const Findings& findings, Select select) {
     std::string ids;
     for (const Violation& each : findings.all())
-        if (select(each.gravity) && ids.find(each.id + ' ') == std::string::npos)
-            ids += each.id + ' ';
+        if (select(each.gravity) && !ids.contains(each.id + ' ')) ids += each.id + ' ';
     return ids;
 }
 
@@ -292,7 +291,7 @@ const Violation* CheckerHarness::first(Check check) const {
     if (violation == nullptr)
         return ::testing::AssertionFailure() << name_of(check) << " found no violation";
     for (const std::string_view word : words) {
-        if (violation->sentence.find(word) != std::string::npos) continue;
+        if (violation->sentence.contains(word)) continue;
         return ::testing::AssertionFailure() << "no " << word << " in: " << violation->sentence;
     }
     return ::testing::AssertionSuccess();

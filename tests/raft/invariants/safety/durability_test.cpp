@@ -97,8 +97,8 @@ TEST(Durability, ReportsAnotherEntryCommittedInPlaceOfAnAcknowledgedWrite) {
     const Violation& last = harness.safety.findings().all().back();
     EXPECT_EQ(last.signature,
               "durability: another entry was committed in place of an acknowledged write");
-    EXPECT_NE(last.sentence.find("2 (term 3)"), std::string::npos);
-    EXPECT_NE(last.sentence.find("2 (term 4)"), std::string::npos);
+    EXPECT_TRUE(last.sentence.contains("2 (term 3)"));
+    EXPECT_TRUE(last.sentence.contains("2 (term 4)"));
 }
 
 TEST(Durability, ReportsAnAcknowledgedWriteAtTheIndexOfAnotherCommittedEntry) {

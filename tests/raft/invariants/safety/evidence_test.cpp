@@ -126,8 +126,7 @@ TEST(Evidence, OfDisksOnlyAddsToTheSentenceAboutALostWrite) {
         harness.elect(n3, 2, n2);
         const Violation* lost = harness.first(Check::durability);
         ASSERT_NE(lost, nullptr);
-        EXPECT_EQ(lost->sentence.find("on disk only at n1 and n2") != std::string::npos,
-                  is_disk_known)
+        EXPECT_EQ(lost->sentence.contains("on disk only at n1 and n2"), is_disk_known)
             << lost->sentence;
     }
 }

@@ -294,9 +294,8 @@ void add_durability(Violations& violations) {
         h.sync(n1);
         h.acknowledge(n1, 1);
     });
-    violations.add(Check::acknowledged_before_durable, [](CheckerHarness& h) {
-        h.safety.acknowledged({{1}, {1}}, nobody, h.now, 0);
-    });
+    violations.add(Check::acknowledged_before_durable,
+                   [](CheckerHarness& h) { h.safety.acknowledged({{1}, {1}}, nobody, h.now, 0); });
 }
 
 TEST(Violations, ReadAsInTheTranscript) {

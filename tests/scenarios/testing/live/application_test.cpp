@@ -24,7 +24,7 @@ Options with_journal(std::string setup = "") {
     return {.clients = 2, .setup = std::move(setup), .seed = 1, .state_machine = make<Journal>()};
 }
 
-#define EXPECT_SAYS(report, words) EXPECT_NE((report).find(words), std::string::npos) << (report)
+#define EXPECT_SAYS(report, words) EXPECT_TRUE((report).contains(words)) << (report)
 
 TEST(Application, SurvivesSnapshotsAndRestartsBesideTheStore) {
     simulate(with_journal("raft snapshot-every 2 keep 0"), [](Cluster& cluster) {

@@ -94,8 +94,8 @@ TEST(LiveCluster, RunsUntilAPredicateHolds) {
 TEST(LiveCluster, KeepsOutagesWithinTheirLimit) {
     const auto down = [](const ClusterView& view) {
         const std::vector<Node> nodes = view.nodes();
-        return std::count_if(nodes.begin(), nodes.end(),
-                             [&](Node node) { return view.role(node) == Role::down; });
+        return std::ranges::count_if(nodes,
+                                     [&](Node node) { return view.role(node) == Role::down; });
     };
     simulate({.nodes = 5}, [&](Cluster& cluster) {
         cluster.always("two at most", [&](const ClusterView& view) { return down(view) <= 2; });

@@ -163,7 +163,7 @@ RC_GTEST_PROP(FileLaws, SyncedDataSurvivesAndNoByteIsGarbage, ()) {
 RC_GTEST_PROP(FileLaws, AJournalLeavesTheNamesOfOneMoment, ()) {
     const Program program(Model::journal, {"end", "fail"});
     const Paths left = paths_in(program.after_any_crash());
-    RC_ASSERT(std::count(program.names.begin(), program.names.end(), left) > 0);
+    RC_ASSERT(std::ranges::contains(program.names, left));
 }
 
 }  // namespace

@@ -217,7 +217,7 @@ TEST(FileLosses, NameNoWriteThatALaterOneHasCarriedToTheDisk) {
     EXPECT_EQ(reports(with_old(2, "write a 0 1 m; write a 1 1 n")),
               (States{"a=o2, 4 lost, 5 lost", "a=m1o1, 5 lost", "a=m1n1"}));
     for (const std::string& report : reports(with_old(1, "write a 1 1 m; write a 2 1 n")))
-        EXPECT_NE(report.starts_with("a=o1m1"), report.find(", 4 ") != std::string::npos) << report;
+        EXPECT_NE(report.starts_with("a=o1m1"), report.contains(", 4 ")) << report;
 }
 
 TEST(FileWriteBack, BeginsOnceMuchIsPending) {

@@ -22,7 +22,7 @@ std::vector<Case> read_cases() {
         const std::string value = line.substr(line.find(' ') + 1);
         if (line.starts_with("case: ")) cases.emplace_back().name = value;
         if (line.starts_with("steps: ")) cases.back().steps.take(value);
-        if (line.find("; writeback ") != std::string::npos) cases.back().writes_back = true;
+        if (line.contains("; writeback ")) cases.back().writes_back = true;
         if (line.starts_with("least: ")) cases.back().least = value;
         if (line.starts_with("ext4: ") || line.starts_with("xfs: "))
             for (const std::string& state : split_at(value, " | ")) cases.back().real.insert(state);

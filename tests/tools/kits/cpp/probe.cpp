@@ -120,9 +120,7 @@ class Solo : public ww::Server {
         saved_up_to_[host_.begin_save({status_.term, 1, index, {disk_.entries.back()}})] = index;
     }
 
-    void on_saved(ww::SaveId save) override {
-        commit(saved_up_to_.at(save));
-    }
+    void on_saved(ww::SaveId save) override { commit(saved_up_to_.at(save)); }
     ww::Status status() override {
         if (chosen() == "status") misbehave("exception");
         return status_;

@@ -88,7 +88,7 @@ TEST(CrashId, IgnoresAReportThatOtherWordsFollow) {
           "thread 'io' panicked at a.rs:1:5:\nslow\nvery\nnote: run with `RUST_BACKTRACE=1`\n",
           "a.out: a.c:7: dial: Assertion `!slow' failed.\n"}) {
         const std::string id = exit_after(report + "make: *** [run] Error 1\n").id;
-        EXPECT_NE(id.find("slow"), std::string::npos) << id;
+        EXPECT_TRUE(id.contains("slow")) << id;
         const Finding later = exit_after(report + "FATAL bad checksum\n");
         EXPECT_EQ(later.id, "exit.fatal_bad_checksum");
         EXPECT_TRUE(later.old_id.starts_with("exit.program " + id)) << later.old_id;

@@ -43,8 +43,8 @@ TEST(CrashOfAnAdapter, KeepsAllOfStandardError) {
         with_hostile("last words", explore_command,
                      {short_scenario(), "--seeds", "1..2", "--out", folder, "--no-shrink"});
     const std::string text = file_of_failure(folder, "crash", "stderr.txt");
-    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 20'001);
-    EXPECT_NE(result.err.find(text), std::string::npos);
+    EXPECT_EQ(std::ranges::count(text, '\n'), 20'001);
+    EXPECT_TRUE(result.err.contains(text));
 }
 
 std::string panic(const std::string& reason) {

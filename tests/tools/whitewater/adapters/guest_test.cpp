@@ -13,7 +13,7 @@ CommandResult run_with(const Words& raft) {
     const std::string file = temporary_file("scenario");
     write_bytes(file, as_bytes(std::string_view(scenario)));
     Words words = {file, "--seeds", "1..3"};
-    words.insert(words.end(), raft.begin(), raft.end());
+    words.append_range(raft);
     return result_of(run_command, words);
 }
 
@@ -37,17 +37,17 @@ TEST(HostileGuest, IsAFindingWithASeed) {
     for (const auto& [how, words] : cases) {
         const CommandResult result = run_hostile(how);
         EXPECT_EQ(result.code, 1) << how << result.out << result.err;
-        EXPECT_NE(result.out.find(words), std::string::npos) << how << result.out;
-        EXPECT_NE(result.out.find("--seed 1 --raft "), std::string::npos) << how << result.out;
-        EXPECT_NE(result.out.find("  seed 1  hostile, "), std::string::npos) << how << result.out;
-        EXPECT_NE(result.out.find("0 passed, 3 failed"), std::string::npos) << how << result.out;
+        EXPECT_TRUE(result.out.contains(words)) << how << result.out;
+        EXPECT_TRUE(result.out.contains("--seed 1 --raft ")) << how << result.out;
+        EXPECT_TRUE(result.out.contains("  seed 1  hostile, ")) << how << result.out;
+        EXPECT_TRUE(result.out.contains("0 passed, 3 failed")) << how << result.out;
     }
 }
 
 TEST(HostileGuest, IsStoppedAtTheLimitOfItsActions) {
     const CommandResult result = run_hostile("endless actions");
     EXPECT_EQ(result.code, 2) << result.out << result.err;
-    EXPECT_NE(result.out.find("limit of 1000000 actions"), std::string::npos) << result.out;
+    EXPECT_TRUE(result.out.contains("limit of 1000000 actions")) << result.out;
 }
 
 TEST(HostileGuest, ThatDoesNothingElectsNobody) {
@@ -58,13 +58,13 @@ TEST(HostileGuest, ThatDoesNothingElectsNobody) {
 TEST(HostileGuest, IsRefusedIfItsHeaderIsNewer) {
     const CommandResult result = run_hostile("newer header");
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("version 16 of whitewater.h"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("version 16 of whitewater.h")) << result.err;
 }
 
 TEST(HostileGuest, IsRefusedIfItsHeaderCannotDeclareItsNeeds) {
     const CommandResult result = run_hostile("first header with members");
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("build it again"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("build it again")) << result.err;
     EXPECT_EQ(run_hostile("first header").code, 4);  // it runs, and elects nobody
 }
 
@@ -78,7 +78,7 @@ TEST(HostileProgram, IsRefusedIfItDoesNotSayHello) {
     for (const char* command : {"no_such_program", "true", "yes", "head -c 3 /dev/zero"}) {
         const CommandResult result = run_with({"--raft-command", command});
         EXPECT_EQ(result.code, 2) << command << result.out;
-        EXPECT_NE(result.err.find(command), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains(command)) << result.err;
     }
 }
 
@@ -87,7 +87,7 @@ TEST(HostileProgram, IsRefusedIfItSpeaksAnotherVersion) {
     const std::string hello = R"(printf '\014\000\000\000H\002\000\000\000\000\000\000\000new')";
     const CommandResult result = run_with({"--raft-command", hello + "; cat > /dev/null"});
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("version 2 of the pipe protocol"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("version 2 of the pipe protocol")) << result.err;
 }
 
 // Says hello, and then answers the first server with `answer`.
@@ -108,8 +108,8 @@ TEST(HostileProgram, IsStoppedAtTheLimitsOfACall) {
         const CommandResult result =
             run_with({"--raft-command", program_that_answers(answer) + "; cat > /dev/null"});
         EXPECT_EQ(result.code, 2) << answer << result.out << result.err;
-        EXPECT_NE(result.out.find(limit), std::string::npos) << result.out;
-        EXPECT_NE(result.out.find("0 passed, 3 failed"), std::string::npos) << result.out;
+        EXPECT_TRUE(result.out.contains(limit)) << result.out;
+        EXPECT_TRUE(result.out.contains("0 passed, 3 failed")) << result.out;
     }
 }
 
@@ -118,7 +118,7 @@ TEST(HostileProgram, IsAFindingWithASeed) {
                                R"(printf '\003\000\000\000Dxx')", "kill -9 $$"}) {
         const CommandResult result = run_with({"--raft-command", program_that_answers(answer)});
         EXPECT_EQ(result.code, 1) << answer << result.out << result.err;
-        EXPECT_NE(result.out.find("0 passed, 3 failed"), std::string::npos) << answer << result.out;
+        EXPECT_TRUE(result.out.contains("0 passed, 3 failed")) << answer << result.out;
     }
 }
 

@@ -72,12 +72,12 @@ TEST(AdapterOptions, AreFoundByTheSwarmAndResetByTheShrinker) {
     EXPECT_HAS(file_of_failure(folder, "failure", "failure.scenario"), "option     cache on\n");
     const std::string shrunk = file_of_failure(folder, "failure", "shrunk.scenario");
     EXPECT_HAS(shrunk, "option     storage async\n");
-    EXPECT_EQ(shrunk.find("cache"), std::string::npos) << shrunk;
+    EXPECT_FALSE(shrunk.contains("cache")) << shrunk;
 }
 
 TEST(SavesFirst, IsAnExemptionAndPartOfTheCommandEvenBeyondNeeds) {
     const char* const exemption = "exempt: the order of actions";
-    EXPECT_EQ(run_with_options("", {"-v"}).out.find(exemption), std::string::npos);
+    EXPECT_FALSE(run_with_options("", {"-v"}).out.contains(exemption));
     const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs", "-v"});
     EXPECT_HAS(result.out, exemption);
     EXPECT_HAS(result.out, " --beyond-needs --saves-first\n");

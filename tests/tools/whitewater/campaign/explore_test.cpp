@@ -30,14 +30,14 @@ std::string without(std::string text, const std::string& part) {
 }
 
 CommandResult explore(Words words, const Words& more = {}) {
-    words.insert(words.end(), more.begin(), more.end());
+    words.append_range(more);
     return result_of(explore_command, words);
 }
 
 void expect_result(const CommandResult& result, int code, const std::string& part) {
     const std::string all = result.out + result.err;
     EXPECT_EQ(result.code, code) << all;
-    EXPECT_NE(all.find(part), std::string::npos) << part << "\nis not in\n" << all;
+    EXPECT_TRUE(all.contains(part)) << part << "\nis not in\n" << all;
 }
 
 const Words with_a_bug = {"--swarm", "--set", "mutation=no_dedup",
@@ -60,7 +60,7 @@ TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
         explore({"--swarm", "--seeds", "1.." + last, "--verbose", "--out", new_folder()});
     expect_result(result, 0, "passed: " + last + " runs");
     if (seeds < enough_for_every_budget) return;
-    EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
+    EXPECT_FALSE(result.out.contains("too few")) << result.out;
 }
 
 TEST(Explore, WritesThePlainFormWithoutShrinking) {
@@ -68,7 +68,7 @@ TEST(Explore, WritesThePlainFormWithoutShrinking) {
         const std::string out = new_folder();
         explore(with_a_bug, {"--set", "lenient=" + lenient, "--fail-fast", "--out", out});
         const fs::path plain = fs::directory_iterator(out + "/failures")->path() / "plain.scenario";
-        EXPECT_EQ(contents(plain).find("chaos"), std::string::npos);
+        EXPECT_FALSE(contents(plain).contains("chaos"));
         expect_result(result_of(run_command, {plain}), 1, "safety: exactly_once");
     }
 }
@@ -90,8 +90,8 @@ TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
                            "--seeds", "1..1", "--out", out}),
                   1, harm);
     const std::string folder = fs::directory_iterator(out + "/failures")->path();
-    EXPECT_NE(contents(folder + "/REPORT.md").find("It leads to durability."), std::string::npos);
-    EXPECT_NE(contents(out + "/index.html").find(harm), std::string::npos);
+    EXPECT_TRUE(contents(folder + "/REPORT.md").contains("It leads to durability."));
+    EXPECT_TRUE(contents(out + "/index.html").contains(harm));
     expect_result(result_of(run_command, {folder + "/harm/shrunk.scenario"}), 1, "durability");
 
     fs::remove(folder + "/harm.txt");
@@ -109,14 +109,14 @@ TEST(Explore, SearchesFirstThenShrinksAndSearchesForHarmLast) {
     EXPECT_LT(log.find(" fails: "), log.rfind(" fails: ")) << log;
     EXPECT_LT(log.rfind(" fails: "), log.find("The shrunk scenario:")) << log;
     EXPECT_LT(log.find("The shrunk scenario:"), log.find("for harm")) << log;
-    EXPECT_NE(log.find("for harm"), std::string::npos) << log;
+    EXPECT_TRUE(log.contains("for harm")) << log;
 }
 
 TEST(Explore, ReportsAFailureOnlyOnceIfTheSummaryFollowsAtOnce) {
     const CommandResult result =
         explore({"--swarm", "--set", "mutation=no_dedup", "--fail-fast", "--out", new_folder()});
-    EXPECT_NE(result.out.find("The shrunk scenario:"), std::string::npos) << result.out;
-    EXPECT_EQ(result.err.find("The shrunk scenario:"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.out.contains("The shrunk scenario:")) << result.out;
+    EXPECT_FALSE(result.err.contains("The shrunk scenario:")) << result.err;
 }
 
 TEST(Explore, AnnouncesAShortScenarioBeforeItIsPolished) {
@@ -162,7 +162,7 @@ TEST(Explore, DoesNotPassIfItsDiskIsFull) {
     };
     const CommandResult result = explore({"--swarm", "--seeds", "1..20", "--out", out});
     expect_result(result, 74, "No space left");
-    EXPECT_EQ(result.out.find("campaign.unfinished"), std::string::npos) << result.out;
+    EXPECT_FALSE(result.out.contains("campaign.unfinished")) << result.out;
     file_calls() = FileCalls();
     expect_result(explore({"--resume", out}), 0, "passed: 20 runs");
 }
@@ -186,7 +186,7 @@ TEST(Explore, ReportsAPlannedFailureAndGoesOn) {
     expect_result(explore({"--swarm", "--seeds", "1..5", "--planned-failure", "--fail-fast"},
                           {"--junit", junit, "--out", new_folder()}),
                   5, "FAILED  expectation: 6 runs");
-    EXPECT_NE(contents(junit).find(R"(tests="2" failures="1")"), std::string::npos);
+    EXPECT_TRUE(contents(junit).contains(R"(tests="2" failures="1")"));
 }
 
 TEST(Explore, NamesTheSeedOfACrash) {
@@ -280,7 +280,7 @@ TEST(Merge, ReportsLikeOneCampaign) {
 
 void replace_in_file(const std::string& file, std::string_view part, std::string_view other) {
     std::string text = contents(file);
-    ASSERT_NE(text.find(part), std::string::npos) << text;
+    ASSERT_TRUE(text.contains(part)) << text;
     write_bytes(file, as_bytes(text.replace(text.find(part), part.size(), other)));
 }
 
@@ -390,7 +390,7 @@ TEST(Replay, SaysHowFarARunHasDrifted) {
     const std::string folder = found_failure();
     const CommandResult same = result_of(replay_command, {folder});
     expect_result(same, 1, "decisions: ");
-    EXPECT_EQ(same.out.find("is missing"), std::string::npos) << same.out;
+    EXPECT_FALSE(same.out.contains("is missing")) << same.out;
     expect_result(result_of(replay_command, {folder + "/failure.trace"}), 1, "decisions: ");
     expect_result(result_of(replay_command, {folder, "--set", "network loss=50%"}), 1,
                   "is missing");
@@ -409,13 +409,13 @@ TEST(Replay, DoesNotCallAnExcusedFailureGone) {
     const CommandResult result = result_of(
         replay_command, {found_failure(), "--known", "exactly_once", "--known", "linearizability"});
     expect_result(result, 0, "known  exactly_once   in 1 run\n");
-    EXPECT_EQ(result.out.find("is gone"), std::string::npos) << result.out;
+    EXPECT_FALSE(result.out.contains("is gone")) << result.out;
 }
 
 TEST(Explore, WarnsAboutAKnownFindingThatNoRunHad) {
     const CommandResult result = explore({file_of("scenario", "wait 1s\n"), "--seeds", "1..2",
                                           "--out", new_folder(), "--known", "election_safty"});
-    EXPECT_NE(result.err.find("no run had the known failure 'election_safty'"), std::string::npos);
+    EXPECT_TRUE(result.err.contains("no run had the known failure 'election_safty'"));
 }
 
 TEST(Replay, AndShrinkKeepAHazardBeforeTheAuditsAdvice) {
@@ -431,7 +431,7 @@ TEST(Replay, AndShrinkKeepAHazardBeforeTheAuditsAdvice) {
     const std::string folder = out + "/failures/read_covers_writes-260422";
     const CommandResult replayed = result_of(replay_command, {folder});
     expect_result(replayed, 1, id);
-    EXPECT_EQ(replayed.out.find("is gone"), std::string::npos) << replayed.out;
+    EXPECT_FALSE(replayed.out.contains("is gone")) << replayed.out;
     expect_result(result_of(shrink_command, {file}), 0, "shrunk read_covers_writes.stale_index");
 }
 

@@ -28,7 +28,7 @@ TEST(Jobs, DoNotChangeTheOutput) {
     const std::string trace = temporary_file("trace");
     for (const Words& more : {Words{}, Words{"--json"}, Words{"--explain", "--trace", trace}}) {
         Words words = {file, file, "--seeds", "1..40"};
-        words.insert(words.end(), more.begin(), more.end());
+        words.append_range(more);
         const auto with_jobs = [&](const char* jobs) {
             Words all = words;
             all.insert(all.end(), {"--jobs", jobs});
@@ -53,9 +53,8 @@ TEST(Jobs, CountEqualFailuresAndNameTheFirst) {
     ASSERT_NE(at, std::string::npos) << result.out;
     EXPECT_EQ(result.out.find(first, at + 1), std::string::npos) << result.out;
     const std::uint64_t seed = std::stoull(result.out.substr(at + first.size()));
-    EXPECT_NE(
-        result.out.find(fmt::format("reproduce with\n  whitewater run {} --seed {}\n", file, seed)),
-        std::string::npos)
+    EXPECT_TRUE(result.out.contains(
+        fmt::format("reproduce with\n  whitewater run {} --seed {}\n", file, seed)))
         << result.out;
 }
 
@@ -82,7 +81,7 @@ TEST(Jobs, StopWhenInterrupted) {
         std::fflush(stdout);
         EXPECT_EQ(::testing::internal::GetCapturedStdout().substr(0, 13), "interrupted  ");
         const std::string text = ::testing::internal::GetCapturedStderr();
-        EXPECT_NE(text.find("interrupted; continue with --seeds "), std::string::npos) << text;
+        EXPECT_TRUE(text.contains("interrupted; continue with --seeds ")) << text;
     }
 }
 

@@ -36,8 +36,7 @@ TEST(KnownFindings, AreNamedIfNoRunHadThem) {
     const CommandResult result =
         result_of(run_command, {"@election/a_leader_emerges", "--known", "a finding with a typo"});
     EXPECT_EQ(result.code, 0);
-    EXPECT_NE(result.err.find("no run had the known failure 'a finding with a typo'"),
-              std::string::npos)
+    EXPECT_TRUE(result.err.contains("no run had the known failure 'a finding with a typo'"))
         << result.err;
 }
 
@@ -47,8 +46,8 @@ TEST(Junit, ListsFailures) {
         result_of(run_command, {testing::project_file(bug), "--seed", "1", "--junit", file});
     EXPECT_EQ(result.code, 1);
     const std::string text = testing::read_file(file);
-    EXPECT_NE(text.find("tests=\"2\" failures=\"2\""), std::string::npos) << text;
-    EXPECT_NE(text.find("<failure type=\"safety\""), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("tests=\"2\" failures=\"2\"")) << text;
+    EXPECT_TRUE(text.contains("<failure type=\"safety\"")) << text;
 }
 
 }  // namespace

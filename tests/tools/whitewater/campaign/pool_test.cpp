@@ -105,7 +105,7 @@ TEST(Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
         return bytes_of(std::to_string(++calls));
     };
     const std::string one = outcomes({{0, 1, many}}, task, 1);
-    EXPECT_NE(one.find("0:16=16 0:17=1 "), std::string::npos) << one;
+    EXPECT_TRUE(one.contains("0:16=16 0:17=1 ")) << one;
     EXPECT_EQ(outcomes({{0, 1, many}}, task, 2), one);
     EXPECT_EQ(outcomes({{0, 1, many}}, task, 5), one);
 }
@@ -118,7 +118,7 @@ TEST(Pool, StartsANewWorkerOnlyAfterADeathIfItReusesThem) {
     };
     Pool pool({{0, 1, many}}, task, {.reuses_workers = true});
     const std::string all = outcomes(pool);
-    EXPECT_NE(all.find("0:99=99 0:100=exit 0:101=1 "), std::string::npos) << all;
+    EXPECT_TRUE(all.contains("0:99=99 0:100=exit 0:101=1 ")) << all;
     EXPECT_TRUE(all.ends_with("0:200=100")) << all;
 }
 

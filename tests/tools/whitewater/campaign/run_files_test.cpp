@@ -32,7 +32,7 @@ std::uint64_t seed_of(const std::string& file) {
 }
 
 bool mentions(const CommandResult& result, const std::string& part) {
-    return (result.out + result.err).find(part) != std::string::npos;
+    return (result.out + result.err).contains(part);
 }
 
 // Returns the number after `words`.
@@ -77,7 +77,7 @@ TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
     const std::string command = "--seed " + std::to_string(first) + "\"";
     const Result<Bytes> written = read_file(page);
     ASSERT_TRUE(bool(written));
-    EXPECT_NE(as_text(written.value()).find(command), std::string::npos);
+    EXPECT_TRUE(as_text(written.value()).contains(command));
 }
 
 TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {

@@ -100,7 +100,7 @@ TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
         EXPECT_EQ(finding.id, "crash.sigsegv_in_input");
         EXPECT_EQ(finding.servers.size(), 1U);
         EXPECT_EQ(finding.signature, "crash while a server handled an input: Segmentation fault");
-        EXPECT_NE(finding.sentence.find("while n"), std::string::npos) << finding.sentence;
+        EXPECT_TRUE(finding.sentence.contains("while n")) << finding.sentence;
         EXPECT_GT(finding.event, 0U);
         EXPECT_GT(finding.at, Time{});
     }
@@ -147,8 +147,7 @@ TEST(Confirm, FindsStateThatARunKeepsForTheNext) {
 
     confirm_in_new_process(scenarios, task, {0, outcome->seed, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::nondeterministic);
-    EXPECT_NE(scenarios::complaint(result).find("keeps state from one run to the next"),
-              std::string::npos);
+    EXPECT_TRUE(scenarios::complaint(result).contains("keeps state from one run to the next"));
 }
 
 TEST(Confirm, AcceptsAFailureThatAlwaysHappens) {

@@ -25,10 +25,10 @@ TEST(Shrink, WritesAScenarioThatFailsInTheSameWay) {
     const CommandResult shrunk = shrink({scenario, "--seeds", "1..100", "-o", output});
     ASSERT_EQ(shrunk.code, 0) << shrunk.err;
     const std::string command = "reproduce with\n  whitewater run " + output + " --seed ";
-    EXPECT_NE(shrunk.out.find(command), std::string::npos) << shrunk.out;
+    EXPECT_TRUE(shrunk.out.contains(command)) << shrunk.out;
     const CommandResult run = result_of(run_command, {output});
     EXPECT_EQ(run.code, 1) << run.out;
-    EXPECT_NE(run.out.find("safety: exactly_once"), std::string::npos) << run.out;
+    EXPECT_TRUE(run.out.contains("safety: exactly_once")) << run.out;
     EXPECT_EQ(result_of(format_command, {output, "--check"}).code, 0);
 }
 
@@ -40,7 +40,7 @@ TEST(Shrink, StartsFromATraceWithItsSettings) {
     const CommandResult shrunk = shrink({trace});
     ASSERT_EQ(shrunk.code, 0) << shrunk.err;
     EXPECT_TRUE(shrunk.out.starts_with("# safety: exactly_once: ")) << shrunk.out;
-    EXPECT_EQ(shrunk.out.find("chaos"), std::string::npos) << shrunk.out;
+    EXPECT_FALSE(shrunk.out.contains("chaos")) << shrunk.out;
     const CommandResult seed = shrink({trace, "--seed", "3"});
     EXPECT_EQ(seed.code, 2);
     EXPECT_TRUE(seed.err.starts_with("--seed: ")) << seed.err;
@@ -66,7 +66,7 @@ TEST(Shrink, SaysWhyThereIsNothingToShrink) {
     EXPECT_EQ(shrink({empty}).code, 2) << "a mistake in the scenario";
     const std::string vacuous =
         file_of("vacuous.scenario", "nodes 3\nisolate n1 from n1\nwait 1s\n");
-    EXPECT_NE(shrink({vacuous}).err.find("vacuous, which can't be shrunk"), std::string::npos);
+    EXPECT_TRUE(shrink({vacuous}).err.contains("vacuous, which can't be shrunk"));
 }
 
 TEST(Shrink, KeepsTheWriteThatAFailedCheckIsAbout) {
@@ -74,7 +74,7 @@ TEST(Shrink, KeepsTheWriteThatAFailedCheckIsAbout) {
         file_of("scenario", "nodes 1\nc1 put x 1 -> ok\nc1 put x 2 -> ok\nc1 get x -> 1\n");
     const CommandResult result = result_of(shrink_command, {file});
     EXPECT_EQ(result.code, 0) << result.err;
-    EXPECT_NE(result.out.find("put x 1"), std::string::npos) << result.out;
+    EXPECT_TRUE(result.out.contains("put x 1")) << result.out;
 }
 
 TEST(Shrink, RefusesWhatItCannotDo) {

@@ -65,8 +65,8 @@ TEST(Situations, LeaveOutTheRunsBeforeCoverageWasAskedFor) {
     const std::string line =
         situations_in(result_of(explore_command, {"--resume", out, "--coverage"}));
     EXPECT_NE(line, "");
-    EXPECT_EQ(line.find("after 40 runs"), std::string::npos) << line;
-    EXPECT_EQ(line.find(" 0 after"), std::string::npos) << line;
+    EXPECT_FALSE(line.contains("after 40 runs")) << line;
+    EXPECT_FALSE(line.contains(" 0 after")) << line;
 }
 
 }  // namespace

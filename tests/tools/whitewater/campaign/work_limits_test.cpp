@@ -22,8 +22,7 @@ Shrunk shrunk_within(WorkLimits limits, const SimulationOptions& options = with_
     const char* failing =
         "mutation no_dedup\nload c1 append 100% on 1 keys every 20ms for 1s\n"
         "drop reply from all to c1 50%\nwait 1s\n";
-    PoolExecutor executor(
-        options, [] {}, limits);
+    PoolExecutor executor(options, [] {}, limits);
     return scenarios::Shrinker(executor)
         .shrink(scenarios::parse(failing, "").value())
         .value_or(Shrunk());

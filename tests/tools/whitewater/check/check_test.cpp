@@ -49,8 +49,8 @@ TEST(CheckCommand, ChecksNothingIfAFileCannotBeRead) {
     EXPECT_EQ(result.code, 2);
     EXPECT_EQ(result.out, "");
     EXPECT_EQ(result.err.find(broken + ":1:"), 0U) << result.err;
-    EXPECT_NE(result.err.find("/there/is/none"), std::string::npos) << result.err;
-    EXPECT_EQ(result.err.find("NOT LINEARIZABLE"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("/there/is/none")) << result.err;
+    EXPECT_FALSE(result.err.contains("NOT LINEARIZABLE")) << result.err;
 }
 
 // With 2> /dev/null, or redirected to a file, the verdict must still be there.
@@ -66,7 +66,7 @@ TEST(CheckCommand, PrintsEveryVerdictOnStandardOutput) {
             const CommandResult result = result_of(check_command, {file, format});
             EXPECT_NE(result.code, 2) << file;
             EXPECT_EQ(result.err, "") << file;
-            EXPECT_NE(result.out.find(file), std::string::npos) << file;
+            EXPECT_TRUE(result.out.contains(file)) << file;
         }
 }
 
@@ -75,7 +75,7 @@ TEST(CheckCommand, SaysIfNoOperationHasAnAnswer) {
     const CommandResult result = result_of(check_command, {open});
     EXPECT_EQ(result.code, 7);
     EXPECT_EQ(result.out.find("nothing to check"), 0U) << result.out;
-    EXPECT_NE(result_of(check_command, {"--json", open}).out.find("vacuous"), std::string::npos);
+    EXPECT_TRUE(result_of(check_command, {"--json", open}).out.contains("vacuous"));
 }
 
 TEST(CheckCommand, TakesAnInitialValueOnlyForHistories) {
@@ -90,20 +90,18 @@ TEST(CheckCommand, ReportsThatAChangedTraceContradictsItself) {
     const std::string scenario =
         testing::read_project_file("tests/tools/page/scenarios/stale_read.scenario");
     sim::Trace trace = trace_of_run(scenario, 1);
-    const auto written =
-        std::find_if(trace.records.begin(), trace.records.end(), [](const sim::Record& record) {
-            return record.kind == static_cast<sim::Kind>(kv::TraceKind::result) && record.a == 4;
-        });
+    const auto written = std::ranges::find_if(trace.records, [](const sim::Record& record) {
+        return record.kind == static_cast<sim::Kind>(kv::TraceKind::result) && record.a == 4;
+    });
     ASSERT_NE(written, trace.records.end());
     const std::string whole = file_of("whole", sim::to_jsonl(trace));
-    EXPECT_EQ(result_of(check_command, {"--explain", whole}).err.find("contradicts itself"),
-              std::string::npos);
+    EXPECT_FALSE(result_of(check_command, {"--explain", whole}).err.contains("contradicts itself"));
     written->node = NodeId{1};
     const std::string changed = file_of("changed", sim::to_jsonl(trace));
     const CommandResult result = result_of(check_command, {"--explain", changed});
     const std::string words = changed + ": the trace contradicts itself";
-    EXPECT_NE(result.err.find(words), std::string::npos) << result.err;
-    EXPECT_EQ(result.err.find("a bug in Whitewater"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains(words)) << result.err;
+    EXPECT_FALSE(result.err.contains("a bug in Whitewater")) << result.err;
 }
 
 TEST(CheckCommand, DeletesAStaleLinearization) {
@@ -114,10 +112,10 @@ TEST(CheckCommand, DeletesAStaleLinearization) {
     EXPECT_EQ(as_text(read_file(order).value()), "line 1: c0 put x\n");
     const CommandResult first = result_of(check_command, {wrong, "--order", order});
     EXPECT_EQ(first.code, 3);
-    EXPECT_NE(first.err.find("'" + order + "' was deleted"), std::string::npos) << first.err;
+    EXPECT_TRUE(first.err.contains("'" + order + "' was deleted")) << first.err;
     EXPECT_FALSE(std::filesystem::exists(order));
     const CommandResult second = result_of(check_command, {wrong, "--order", order});
-    EXPECT_NE(second.err.find("'" + order + "' was not written"), std::string::npos) << second.err;
+    EXPECT_TRUE(second.err.contains("'" + order + "' was not written")) << second.err;
 }
 
 TEST(CheckCommand, RefusesToWriteALinearizationOrTimelineOfATrace) {
@@ -127,7 +125,7 @@ TEST(CheckCommand, RefusesToWriteALinearizationOrTimelineOfATrace) {
             result_of(check_command, {trace, option, temporary_file("out")});
         EXPECT_EQ(result.code, 2);
         EXPECT_EQ(result.err.find(option + ": "), 0U) << result.err;
-        EXPECT_NE(result.err.find("'" + trace + "' is a trace"), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains("'" + trace + "' is a trace")) << result.err;
     }
 }
 

@@ -28,7 +28,7 @@ inline ::testing::AssertionResult ends_with(const CommandResult& result, int cod
     if (result.code != code)
         return ::testing::AssertionFailure() << "exit code " << result.code << ": " << all;
     for (const std::string_view phrase : phrases)
-        if (all.find(phrase) == std::string::npos)
+        if (!all.contains(phrase))
             return ::testing::AssertionFailure() << "no '" << phrase << "' in: " << all;
     return ::testing::AssertionSuccess();
 }

@@ -72,7 +72,7 @@ TEST(SavedHistory, MayBeInAFolder) {
     fs::create_directory_symlink("store", folder / "latest");
     const CommandResult one = result_of(check_command, {folder});
     EXPECT_TRUE(ends_with(one, 3, {"store/history.edn", "skipped 1 file", "settings.json"}));
-    EXPECT_EQ(one.out.find("apart"), std::string::npos);
+    EXPECT_FALSE(one.out.contains("apart"));
     save("broken.edn", edn_write("1") + "}\n");
     EXPECT_TRUE(ends_with(result_of(check_command, {folder}), 2, {"broken.edn:3:"}));
 }

@@ -88,12 +88,12 @@ TEST(JudgeLog, RefusesUnknownModelsAndThoseThatDoNotFit) {
     ASSERT_FALSE(queue);
     const std::string error = to_text(queue.errors().front());
     EXPECT_EQ(error.find("h:1: "), 0U) << error;
-    EXPECT_NE(error.find("'write'"), std::string::npos) << error;
+    EXPECT_TRUE(error.contains("'write'")) << error;
     const Result<LogVerdict> none = judge_log(log, "heap", budget);
     ASSERT_FALSE(none);
     const std::string unknown = to_text(none.errors().front());
     EXPECT_EQ(unknown.find("h: there is no model 'heap'"), 0U) << unknown;
-    EXPECT_NE(unknown.find("kv, register, cas-register"), std::string::npos) << unknown;
+    EXPECT_TRUE(unknown.contains("kv, register, cas-register")) << unknown;
 }
 
 // Returns the log with the initial value that the user gave.
@@ -143,12 +143,12 @@ TEST(JudgeLog, SuggestsAnInitialValueThatWouldExplainEverything) {
         return judge_log(read(text), "", budget).value().hint;
     };
     const std::string zero = event(0, "invoke", "read") + event(0, "ok", "read", "0");
-    EXPECT_NE(hint(zero).find("add --init 0."), std::string::npos) << hint(zero);
+    EXPECT_TRUE(hint(zero).contains("add --init 0.")) << hint(zero);
     const std::string swapped = event(0, "invoke", "cas", "[0 1]") + event(0, "ok", "cas", "[0 1]");
-    EXPECT_NE(hint(swapped).find("add --init 0."), std::string::npos) << hint(swapped);
+    EXPECT_TRUE(hint(swapped).contains("add --init 0.")) << hint(swapped);
     const std::string txn = event(0, "invoke", "txn", "[[:r :x nil] [:w :y 2]]") +
                             event(0, "ok", "txn", "[[:r :x 0] [:w :y 2]]");
-    EXPECT_NE(hint(txn).find("add --init 0."), std::string::npos) << hint(txn);
+    EXPECT_TRUE(hint(txn).contains("add --init 0.")) << hint(txn);
     // Another answer is wrong, too, or the value was given.
     EXPECT_EQ(hint(zero + event(0, "invoke", "read") + event(0, "ok", "read", "5")), "");
     EXPECT_EQ(judge_log(with_initial(read(zero), "1"), "", budget).value().hint, "");
@@ -194,7 +194,7 @@ TEST(JudgeLog, StartsListsWithTheInitialValue) {
     EXPECT_EQ(verdict("[0 1]", "[0 1 2]").judgement, Judgement::ok);
     EXPECT_EQ(verdict("[0 1]", "[2]").judgement, Judgement::not_linearizable);
     for (const std::string& edge : verdict("[]", "[12]").edges)
-        EXPECT_EQ(edge.find("it saw"), std::string::npos) << edge;
+        EXPECT_FALSE(edge.contains("it saw")) << edge;
 }
 
 TEST(JudgeLog, ReadsKeysAndErrorsInHistoryTxt) {
@@ -224,7 +224,7 @@ TEST(JudgeLog, ShowsOnlyTheTwoClientsThatHeldTheLock) {
     EXPECT_EQ(verdict.core[0], 121U);
     EXPECT_EQ(verdict.core[1], 120U);
     const std::string drawn = to_text(verdict.timeline);
-    EXPECT_EQ(std::count(drawn.begin(), drawn.end(), '\n'), 2) << drawn;
+    EXPECT_EQ(std::ranges::count(drawn, '\n'), 2) << drawn;
 }
 
 // The budget is too small to find the first wrong answer by a search.
@@ -241,7 +241,7 @@ TEST(JudgeLog, NamesAValueThatWasDequeuedTwiceInALongHistory) {
                     event(value % 5, "ok", "dequeue", std::to_string(value));
     const LogVerdict verdict = judge_log(read(text), "", budget).value();
     ASSERT_EQ(verdict.judgement, Judgement::not_linearizable);
-    EXPECT_NE(verdict.timeline.sentence.find("150 was enqueued only once"), std::string::npos)
+    EXPECT_TRUE(verdict.timeline.sentence.contains("150 was enqueued only once"))
         << verdict.timeline.sentence;
     EXPECT_EQ(verdict.core, (std::vector<std::size_t>{451, 450}));
     EXPECT_EQ(verdict.settled, 0U);
@@ -253,8 +253,8 @@ TEST(JudgeLog, SaysWhichOperationsItCouldCheck) {
     ASSERT_FALSE(unknown);
     const std::string error = to_text(unknown.errors().front());
     EXPECT_EQ(error.find("h:2: "), 0U) << error;
-    EXPECT_NE(error.find("'halve'"), std::string::npos) << error;
-    EXPECT_NE(error.find("enqueue, dequeue"), std::string::npos) << error;
+    EXPECT_TRUE(error.contains("'halve'")) << error;
+    EXPECT_TRUE(error.contains("enqueue, dequeue")) << error;
 }
 
 TEST(JudgeLog, DistinguishesHistoriesFromTraces) {

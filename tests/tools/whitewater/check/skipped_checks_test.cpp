@@ -61,7 +61,7 @@ struct SecretiveRun {
 TEST(SkippedChecks, AreListedWithTheResultOfARun) {
     const SecretiveRun run;
     EXPECT_EQ(run.result.verdict, scenarios::Verdict::passed) << complaint(run.result);
-    EXPECT_NE(details(run.result).find(skipped_line), std::string::npos) << details(run.result);
+    EXPECT_TRUE(details(run.result).contains(skipped_line)) << details(run.result);
     const std::string json = to_json(scenarios::scenario_of(one_write), run.result, "1", nullptr);
     const auto skipped = nlohmann::json::parse(json)["not_checked"];
     ASSERT_EQ(skipped.size(), 1U);
@@ -71,7 +71,7 @@ TEST(SkippedChecks, AreListedWithTheResultOfARun) {
 
 TEST(SkippedChecks, AreNotMentionedIfThereAreNone) {
     const scenarios::RunResult result = scenarios::play(one_write);
-    EXPECT_EQ(details(result).find("exempt"), std::string::npos) << details(result);
+    EXPECT_FALSE(details(result).contains("exempt")) << details(result);
 }
 
 TEST(SkippedChecks, AreTheSameInTheTrace) {
@@ -81,11 +81,11 @@ TEST(SkippedChecks, AreTheSameInTheTrace) {
     write_bytes(file, sim::to_binary(run.trace));
     const CommandResult text = result_of(check_command, {file});
     EXPECT_EQ(text.code, 0);
-    EXPECT_NE(text.out.find(skipped_line), std::string::npos) << text.out;
+    EXPECT_TRUE(text.out.contains(skipped_line)) << text.out;
     const CommandResult json = result_of(check_command, {file, "--json"});
     EXPECT_EQ(nlohmann::json::parse(json.out)["not_checked"][0]["check"], "counts_votes_sent");
     const CommandResult shown = result_of(show_command, {file});
-    EXPECT_NE(shown.out.find("does not report: votes_received"), std::string::npos) << shown.out;
+    EXPECT_TRUE(shown.out.contains("does not report: votes_received")) << shown.out;
 }
 
 }  // namespace

@@ -19,11 +19,11 @@ TEST(TimelinePage, StaysBelowAMegabyteAndNeedsNoNetwork) {
     const std::string page = to_html(timeline);
     EXPECT_LT(page.size(), 1'000'000U);
     EXPECT_GT(page.size(), 100'000U);
-    EXPECT_EQ(page.find("<script"), std::string::npos);
-    EXPECT_EQ(page.find("http"), std::string::npos);
-    EXPECT_NE(page.find("&#60;script&#62;alert(&#34;&#38;&#34;)"), std::string::npos);
-    EXPECT_NE(page.find("prefers-color-scheme: dark"), std::string::npos);
-    EXPECT_NE(page.find("1500 of 20000 operations<"), std::string::npos);
+    EXPECT_FALSE(page.contains("<script"));
+    EXPECT_FALSE(page.contains("http"));
+    EXPECT_TRUE(page.contains("&#60;script&#62;alert(&#34;&#38;&#34;)"));
+    EXPECT_TRUE(page.contains("prefers-color-scheme: dark"));
+    EXPECT_TRUE(page.contains("1500 of 20000 operations<"));
 }
 
 TEST(TimelinePage, ShowsTheWrongAnswerInTheConflictAndAmongAllOperations) {
@@ -34,10 +34,10 @@ TEST(TimelinePage, ShowsTheWrongAnswerInTheConflictAndAmongAllOperations) {
                      {"c2", "get x = \"3\"", 3, 4, Bar::Part::culprit}};
     const std::string page = to_html(timeline);
     const std::string answer = "><title>c2 get x = &#34;3&#34;</title>";
-    EXPECT_NE(page.find("class=\"bar culprit\"" + answer), std::string::npos);
-    EXPECT_NE(page.find("id=\"culprit\"" + answer), std::string::npos);
-    EXPECT_NE(page.find("nothing wrote &#34;3&#34; after that"), std::string::npos);
-    EXPECT_NE(page.find("class=\"bar open\""), std::string::npos);
+    EXPECT_TRUE(page.contains("class=\"bar culprit\"" + answer));
+    EXPECT_TRUE(page.contains("id=\"culprit\"" + answer));
+    EXPECT_TRUE(page.contains("nothing wrote &#34;3&#34; after that"));
+    EXPECT_TRUE(page.contains("class=\"bar open\""));
 }
 
 }  // namespace

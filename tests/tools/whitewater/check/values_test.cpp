@@ -79,7 +79,7 @@ TEST(ExplanationOfAHistory, NamesTheWriteThatWasRecordedAsFailed) {
 
 TEST(ExplanationOfAHistory, SaysThatKnossosAcceptsAReadOfNil) {
     EXPECT_TRUE(ends_with(checked(edn_write("1") + edn_read("nil")), 3, {"Knossos takes"}));
-    EXPECT_EQ(checked(edn_write("1") + edn_read("2")).out.find("Knossos takes"), std::string::npos);
+    EXPECT_FALSE(checked(edn_write("1") + edn_read("2")).out.contains("Knossos takes"));
 }
 
 // Checks a read of the lists x and y, after c0 has appended 1, 2, and 3 to x.

@@ -80,10 +80,10 @@ TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     const std::vector<std::string> parts = {"n2 follower", std::string(99, 'x'),
                                             "https://example.org/1#a"};
     for (const std::string& part : parts) {
-        EXPECT_EQ(to_text(digest, Length::brief).find(part), std::string::npos) << part;
+        EXPECT_FALSE(to_text(digest, Length::brief).contains(part)) << part;
         for (const std::string& form :
              {to_text(digest, Length::complete), to_markdown(digest), to_json(digest).dump()})
-            EXPECT_NE(form.find(part), std::string::npos) << part << " is not in\n" << form;
+            EXPECT_TRUE(form.contains(part)) << part << " is not in\n" << form;
     }
 }
 
@@ -105,7 +105,7 @@ mine 1.0
 
 TEST(Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
     const Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
-    EXPECT_NE(to_junit(digest).find(R"(tests="2" failures="1")"), std::string::npos);
+    EXPECT_TRUE(to_junit(digest).contains(R"(tests="2" failures="1")"));
 }
 
 TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
@@ -131,13 +131,13 @@ TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
                                 {rude}});
     const std::string markdown = to_markdown(digest);
     EXPECT_LT(markdown.size(), 65'536U);
-    EXPECT_NE(markdown.find("### NEW"), std::string::npos);
-    EXPECT_NE(markdown.find("more don't fit here"), std::string::npos);
+    EXPECT_TRUE(markdown.contains("### NEW"));
+    EXPECT_TRUE(markdown.contains("more don't fit here"));
     for (const char* markup : {"\x1b", "\npassed", " <img", "@all", "all |"})
-        EXPECT_EQ(markdown.find(markup), std::string::npos) << markup;
+        EXPECT_FALSE(markdown.contains(markup)) << markup;
     for (const Length length : {Length::brief, Length::complete})
         for (const char* control : {"\x1b", "\npassed"})
-            EXPECT_EQ(to_text(digest, length, 80).find(control), std::string::npos);
+            EXPECT_FALSE(to_text(digest, length, 80).contains(control));
 }
 
 TEST(CommonName, ClaimsNoMoreThanTheFindingShows) {

@@ -14,7 +14,7 @@ namespace {
 
 bool is_explained(std::string_view word, std::string_view kind = "") {
     const std::vector<GlossaryEntry> entries = entries_for(std::string(word));
-    return std::any_of(entries.begin(), entries.end(), [&](const GlossaryEntry& entry) {
+    return std::ranges::any_of(entries, [&](const GlossaryEntry& entry) {
         return entry.kind.ends_with(kind) && !entry.meaning.empty() && !entry.importance.empty() &&
                !entry.remedy.empty();
     });
@@ -53,8 +53,7 @@ TEST(Explain, KnowsEveryExemption) {
             if (file.path().stem() == "feature_watch") continue;
             std::ifstream source(file.path());
             for (std::string line; std::getline(source, line);) {
-                if (line.find('"') == std::string::npos || line.find("ww_") != std::string::npos)
-                    continue;
+                if (!line.contains('"') || line.contains("ww_")) continue;
                 if (std::smatch found; std::regex_search(line, found, whole)) ids.insert(found[1]);
                 if (std::smatch found; std::regex_search(line, found, of_recovery))
                     ids.insert("recovery." + found.str(1));
@@ -70,11 +69,9 @@ TEST(Explain, KnowsEveryExemption) {
 TEST(Explain, KnowsEveryVerdictAndExitCode) {
     for (const int code : {0, 1, 2, 3, 4, 5, 6, 7, 8, 70, 130}) {
         const std::string name = name_of(static_cast<scenarios::Verdict>(code));
-        EXPECT_NE(result_of(explain_command, {std::to_string(code)}).out.find(name),
-                  std::string::npos)
-            << code;
-        EXPECT_NE(result_of(explain_command, {name}).out.find(fmt::format("exit code {}\n", code)),
-                  std::string::npos)
+        EXPECT_TRUE(result_of(explain_command, {std::to_string(code)}).out.contains(name)) << code;
+        EXPECT_TRUE(
+            result_of(explain_command, {name}).out.contains(fmt::format("exit code {}\n", code)))
             << name;
     }
 }
@@ -141,7 +138,7 @@ TEST(Explain, SuggestsWordsForATypo) {
     for (const auto& [word, hint] : cases) {
         const CommandResult result = result_of(explain_command, {word});
         EXPECT_EQ(result.code, 2) << word;
-        EXPECT_NE(result.err.find(hint), std::string::npos) << result.err;
+        EXPECT_TRUE(result.err.contains(hint)) << result.err;
     }
 }
 

@@ -53,14 +53,13 @@ TEST(Library, CanBeReplacedByAnotherFolder) {
     const Words missing = names_of({"@all"});
     ::unsetenv("WHITEWATER_SCENARIOS");
     EXPECT_EQ(replaced, Words{"@scenarios/two_leaders"});
-    EXPECT_NE(missing.front().find("no scenarios in /nowhere"), std::string::npos);
+    EXPECT_TRUE(missing.front().contains("no scenarios in /nowhere"));
 }
 
 TEST(Library, RunPrintsNamesThatCanBeCopied) {
     const CommandResult result = result_of(run_command, {"@bugs/half_is_a_quorum"});
     EXPECT_EQ(result.code, 0) << result.err;
-    EXPECT_NE(result.out.find("\n  whitewater run @bugs/half_is_a_quorum --seed "),
-              std::string::npos)
+    EXPECT_TRUE(result.out.contains("\n  whitewater run @bugs/half_is_a_quorum --seed "))
         << result.out;
 }
 

@@ -39,7 +39,7 @@ void expect_refused_unchanged(int (*command)(const Words&), const Words& words,
     const CommandResult result = result_of(command, words);
     EXPECT_EQ(result.code, 2) << result.out;
     EXPECT_EQ(result.out, "");
-    EXPECT_NE(result.err.find(error), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains(error)) << result.err;
     EXPECT_TRUE(testing::read_file(file) == before) << error;
 }
 
@@ -99,7 +99,7 @@ TEST(Outputs, GoToStandardOutputIfTheNameIsADash) {
     const CommandResult page = result_of(view_command, {trace, "-o", "-"});
     EXPECT_EQ(page.code, 0) << page.err;
     EXPECT_TRUE(page.out.starts_with("<!doctype html>")) << page.out.substr(0, 80);
-    EXPECT_EQ(page.out.find("open it in a browser"), std::string::npos);
+    EXPECT_FALSE(page.out.contains("open it in a browser"));
     const CommandResult start = result_of(view_command, {"-o", "-"});
     EXPECT_EQ(start.code, 0) << start.err;
     EXPECT_TRUE(start.out.starts_with("<!doctype html>")) << start.out.substr(0, 80);

@@ -24,8 +24,7 @@ const Difference& root(const Comparison& comparison, std::size_t index = 0) {
 
 std::size_t following(const Comparison& comparison, std::uint32_t index) {
     return static_cast<std::size_t>(
-        std::count_if(comparison.differences.begin(), comparison.differences.end(),
-                      [&](const Difference& difference) { return difference.root == index; }));
+        std::ranges::count(comparison.differences, index, &Difference::root));
 }
 
 // A message from one node to the next, which appends an entry when it arrives.
@@ -248,7 +247,7 @@ TEST(Diff, FindsTheFirstEffectOfAMutation) {
     EXPECT_EQ(broken.records[early.cause - 1].kind, Kind::timer_fired);
     EXPECT_EQ(sound.records[late.cause - 1].kind, Kind::sync_done);
     const std::string output = format_comparison(broken, sound, comparison, {});
-    EXPECT_NE(output.find("only in A: VIOLATION election_safety"), std::string::npos)
+    EXPECT_TRUE(output.contains("only in A: VIOLATION election_safety"))
         << "that it comes late must not hide it";
 }
 
@@ -264,9 +263,8 @@ TEST(Diff, ReportsScenariosThatDifferWithoutAnyEffect) {
     const Comparison comparison = compare(one, other);
     EXPECT_TRUE(comparison.roots.empty());
     EXPECT_EQ(following(comparison, from_scenario), 2U);
-    EXPECT_NE(format_comparison(one, other, comparison, {})
-                  .find("apart from that, the runs are the same"),
-              std::string::npos);
+    EXPECT_TRUE(format_comparison(one, other, comparison, {})
+                    .contains("apart from that, the runs are the same"));
 }
 
 TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
@@ -280,20 +278,18 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     const Comparison comparison = compare(a, b);
     EXPECT_EQ(root(comparison).kind, How::changed);
     const std::string text = format_comparison(a, b, comparison, {});
-    EXPECT_NE(text.find("c1 asks for something different: put x 2 in A, put x 3 in B"),
-              std::string::npos)
+    EXPECT_TRUE(text.contains("c1 asks for something different: put x 2 in A, put x 3 in B"))
         << text;
     for (const char* side : {"A", "B"})
         for (const char* words : {"c1 asks", "c1 hears"})
-            EXPECT_EQ(text.find(fmt::format("only in {}: {}", side, words)), std::string::npos)
-                << text;
+            EXPECT_FALSE(text.contains(fmt::format("only in {}: {}", side, words))) << text;
     // An additional operation leaves the others the same.
     std::string longer = one;
     longer.replace(longer.find("c1 get"), 6, "c1 get y -> none\nc1 get");
     const Trace c = trace_of_run(longer, 1);
     const std::string more = format_comparison(a, c, compare(a, c), {});
-    EXPECT_NE(more.find("only in B: c1 asks: get y"), std::string::npos) << more;
-    EXPECT_EQ(more.find("asks for something different"), std::string::npos) << more;
+    EXPECT_TRUE(more.contains("only in B: c1 asks: get y")) << more;
+    EXPECT_FALSE(more.contains("asks for something different")) << more;
 }
 
 // Each timer of n1 sends this many heartbeats, which all have the same name.
@@ -316,17 +312,16 @@ TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
     const Trace a = heartbeats({0, 1});
     const Trace b = heartbeats({1, 1});
     const std::string text = format_comparison(a, b, compare(a, b), {});
-    EXPECT_NE(text.find("at 0.001000s: n1 answers the same input differently"), std::string::npos)
-        << text;
-    EXPECT_NE(text.find("* only B   n1 -> n2 append_entries"), std::string::npos) << text;
-    EXPECT_EQ(text.find("in words"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("at 0.001000s: n1 answers the same input differently")) << text;
+    EXPECT_TRUE(text.contains("* only B   n1 -> n2 append_entries")) << text;
+    EXPECT_FALSE(text.contains("in words")) << text;
 }
 
 TEST(Diff, NeverPrintsTwoEqualColumns) {
     const Trace a = heartbeats({1});
     const std::vector<std::string> rows = field_table({a}, {a}, {How::changed, 2, 2});
     ASSERT_EQ(rows.size(), 1U);
-    EXPECT_NE(rows[0].find("--to jsonl"), std::string::npos);
+    EXPECT_TRUE(rows[0].contains("--to jsonl"));
 }
 
 TEST(Diff, AcceptsEmptyTraces) {
@@ -334,8 +329,7 @@ TEST(Diff, AcceptsEmptyTraces) {
     const Trace trace = exchanges({{1, 1}});
     const Comparison comparison = compare(Trace{}, trace);
     EXPECT_EQ(comparison.differences.size(), trace.records.size());
-    EXPECT_NE(format_comparison(Trace{}, trace, comparison, {}).find("not in A"),
-              std::string::npos);
+    EXPECT_TRUE(format_comparison(Trace{}, trace, comparison, {}).contains("not in A"));
 }
 
 TEST(Diff, ExitsWithOneIfTheRunsDiffer) {
@@ -347,7 +341,7 @@ TEST(Diff, ExitsWithOneIfTheRunsDiffer) {
     write_bytes(calm, sim::to_binary(trace_of_run(calm_run(), 3)));
     const CommandResult same = result_of(diff_command, {binary, lines});
     EXPECT_EQ(same.code, 0);
-    EXPECT_NE(same.out.find("no differences"), std::string::npos) << same.out;
+    EXPECT_TRUE(same.out.contains("no differences")) << same.out;
     EXPECT_EQ(result_of(diff_command, {binary, calm}).code, 1);
     const CommandResult quiet = result_of(diff_command, {"--quiet", binary, calm});
     EXPECT_EQ(quiet.code, 1);

@@ -38,17 +38,17 @@ TEST(EventSentences, SayWhatAnEntryOrAWriteHolds) {
           "n1 removes entry 3 (term 1) with put x 2 and any later entries\n",
           "n3 applies entry 3 (term 2)\n", "n3 applies entry 4 (term 2) with put x 2\n",
           "c1's put x 2 ends with: ok, from n2\n"})
-        EXPECT_NE(lines.find(sentence), std::string::npos) << sentence;
+        EXPECT_TRUE(lines.contains(sentence)) << sentence;
 }
 
 TEST(EventSentences, AreTheSameIfTheTraceIsReadInParts) {
     const TracedRun run(lost_entry);
     const Bytes bytes = sim::to_binary(run.trace, 7);
     const auto parts = sim::parts_of_binary(bytes, "x.trace");
-    ASSERT_FALSE(parts->read_next());
+    ASSERT_TRUE(parts->read_next());
     scenarios::EventFormatter in_parts(parts->so_far().trace, wording);
     while (!parts->is_done()) {
-        ASSERT_FALSE(parts->read_next());
+        ASSERT_TRUE(parts->read_next());
         in_parts.follow_next_part();
     }
     EXPECT_EQ(sentences_of(in_parts, run.trace),

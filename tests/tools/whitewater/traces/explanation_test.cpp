@@ -51,14 +51,14 @@ TEST(ExplanationText, WrapsLinesAtAHundredColumns) {
         const std::string line = text.substr(begin, end - begin);
         EXPECT_LE(count_characters(line), 100U) << line;
     }
-    EXPECT_GT(std::count(text.begin(), text.end(), '\n'), 5);
-    EXPECT_NE(text.find("\n      größe promise"), std::string::npos);
+    EXPECT_GT(std::ranges::count(text, '\n'), 5);
+    EXPECT_TRUE(text.contains("\n      größe promise"));
 }
 
 TEST(ExplanationText, EscapesControlCharacters) {
     const std::string text = to_text({{{"put \x1b[31m x\n", {1}}}, {}}, trace_of(1), "title");
-    EXPECT_EQ(text.find('\x1b'), std::string::npos);
-    EXPECT_NE(text.find("\\x1b[31m"), std::string::npos) << text;
+    EXPECT_FALSE(text.contains('\x1b'));
+    EXPECT_TRUE(text.contains("\\x1b[31m")) << text;
 }
 
 TEST(FindingOfHeader, FollowsFromTheVerdictOfAnOldTrace) {
@@ -179,7 +179,7 @@ TEST(Judge, ExplainsTheCausesOfEachKindOfBug) {
         const Explained explained = explanation_of(bug.name);
         const std::string steps =
             fmt::format("{}: {}\n{}", bug.name, fmt::join(explained.kinds, ", "), explained.text);
-        EXPECT_NE(explained.text.find(bug.property), std::string::npos) << steps;
+        EXPECT_TRUE(explained.text.contains(bug.property)) << steps;
         auto step = explained.kinds.begin();
         for (const std::string& kind : bug.kinds) {
             step = std::find(step, explained.kinds.end(), kind);

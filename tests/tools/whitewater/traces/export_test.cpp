@@ -22,9 +22,9 @@ using linearizability::Judgement;
 
 std::string history_of(const Trace& trace) {
     std::string text;
-    const auto wrong =
+    const Result<void> written =
         scenarios::write_history(trace, "x.trace", [&](std::string_view piece) { text += piece; });
-    return wrong ? wrong->message : text;
+    return written ? text : written.errors().front().message;
 }
 
 linearizability::Judgement judged(const std::string& history) {
@@ -118,13 +118,13 @@ TEST(HistoryOfATrace, KeepsValuesApartThatAreNotUtf8) {
 }
 
 TEST(HistoryOfATrace, IsAnErrorIfTheTraceHasNoOperations) {
-    EXPECT_NE(history_of(TraceBuilder().trace()).find("there is no history"), std::string::npos);
+    EXPECT_TRUE(history_of(TraceBuilder().trace()).contains("there is no history"));
     TraceBuilder run;
     run.event(TraceKind::invoke, client(1)).op = OperationId{1};
     run.text("conquer the world");
     EXPECT_EQ(history_of(run.trace()), "event 1 does not call an operation: 'conquer the world'");
     run.trace().schema.kinds.clear();
-    EXPECT_NE(history_of(run.trace()).find("not of the key-value store"), std::string::npos);
+    EXPECT_TRUE(history_of(run.trace()).contains("not of the key-value store"));
 }
 
 struct Diagram {
@@ -153,7 +153,7 @@ void expect_drawable(const Diagram& diagram) {
     for (const std::string& each : diagram.lines) {
         EXPECT_TRUE(std::regex_match(each, line)) << each;
         EXPECT_EQ(each.find("%%", 6), std::string::npos) << each;
-        EXPECT_EQ(each.find("$$"), std::string::npos) << each;
+        EXPECT_FALSE(each.contains("$$")) << each;
     }
 }
 
@@ -163,7 +163,7 @@ TEST(Mermaid, DrawsMessagesNotesAndLosses) {
     const Diagram diagram = diagram_of(trace_of_run(lossy_run, 3), filter);
     expect_drawable(diagram);
     const auto has = [&](const std::string& line) {
-        return std::find(diagram.lines.begin(), diagram.lines.end(), line) != diagram.lines.end();
+        return std::ranges::contains(diagram.lines, line);
     };
     EXPECT_TRUE(has("    participant c1"));
     EXPECT_TRUE(has(
@@ -183,8 +183,7 @@ TEST(Mermaid, EndsWithANoteIfEventsAreLeftOut) {
     expect_drawable(some);
     EXPECT_EQ(all.left_out, 0U);
     EXPECT_EQ(some.lines.size() - 1 + some.left_out, all.lines.size());
-    EXPECT_NE(some.lines.back().find(fmt::format("{} later events left out", some.left_out)),
-              std::string::npos)
+    EXPECT_TRUE(some.lines.back().contains(fmt::format("{} later events left out", some.left_out)))
         << some.lines.back();
     size.most_lines = 1'000'000;
     size.most_characters = 3'000;
@@ -206,12 +205,10 @@ TEST(Mermaid, ShowsTheEventsBeforeTheFailureIfNothingIsSelected) {
     expect_drawable(failed);
     EXPECT_EQ(failed.left_out, last.left_out);
     const std::string& newest = *(failed.lines.end() - 2);
-    EXPECT_NE(newest.find(": 0.20"), std::string::npos) << newest;
-    const auto notes =
-        std::count_if(failed.lines.begin(), failed.lines.end(), [](const auto& line) {
-            return line.find("earlier events left out") != std::string::npos ||
-                   line.find("later events left out") != std::string::npos;
-        });
+    EXPECT_TRUE(newest.contains(": 0.20")) << newest;
+    const auto notes = std::ranges::count_if(failed.lines, [](const auto& line) {
+        return line.contains("earlier events left out") || line.contains("later events left out");
+    });
     EXPECT_EQ(notes, 2);
 }
 
@@ -225,9 +222,9 @@ TEST(Mermaid, StaysValidWithHostileText) {
     const Diagram diagram = diagram_of(run.trace());
     expect_drawable(diagram);
     ASSERT_EQ(diagram.lines.size(), 5U);
-    EXPECT_NE(diagram.lines[3].find("put x \"\u037E end\u2216nNote over n1: \u2039script>"
-                                    "% %{init}% % $ $ $x$ $ \u266F35\u037E"),
-              std::string::npos)
+    EXPECT_TRUE(
+        diagram.lines[3].contains("put x \"\u037E end\u2216nNote over n1: \u2039script>"
+                                  "% %{init}% % $ $ $x$ $ \u266F35\u037E"))
         << diagram.lines[3];
 }
 

@@ -121,7 +121,7 @@ TEST(Journals, OfAnotherVersionAreRefusedAsSuch) {
     bytes[7] = 3;
     const Result<sim::Journal> journal = sim::read_journal(bytes, "j");
     ASSERT_FALSE(journal);
-    EXPECT_NE(journal.errors()[0].message.find("in version 3 of the format"), std::string::npos);
+    EXPECT_TRUE(journal.errors()[0].message.contains("in version 3 of the format"));
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ class MessageContent : public ::testing::Test {
     void expect_shown(const std::vector<std::string>& parts) const {
         const std::string out = result_of(show_command, {file_}).out;
         for (const std::string& part : parts)
-            EXPECT_NE(out.find(part), std::string::npos) << part << "\n" << out;
+            EXPECT_TRUE(out.contains(part)) << part << "\n" << out;
     }
     std::string exported(const std::string& format) const {
         return result_of(trace_command, {file_, "--to", format}).out;
@@ -55,9 +55,9 @@ TEST_F(MessageContent, HasNoInternals) {
          {"step: the liveness phase begins\n", "c1 asks: Whitewater's final write\n",
           "final read -> value of Whitewater's final write by c1 at entry ",
           "n2 has persisted term 1, vote for n1, log up to 0\n"})
-        EXPECT_NE(out.find(part), std::string::npos) << part << out;
+        EXPECT_TRUE(out.contains(part)) << part << out;
     for (const char* part : {"closing", "token", "^", "0x"})
-        EXPECT_EQ(out.find(part), std::string::npos) << part;
+        EXPECT_FALSE(out.contains(part)) << part;
 }
 
 TEST_F(MessageContent, KeepsTheNamesThatAUserChose) {
@@ -94,12 +94,11 @@ TEST(MessageWords, ClaimOnlyWhatALibrarysRejectionSays) {
 
 TEST_F(MessageContent, IsInEveryExport) {
     record(conflicting_logs);
-    EXPECT_NE(exported("jsonl").find(
-                  R"("outcome":"rejected","reason":"conflict","next_index":2,"conflict_term":2})"),
-              std::string::npos);
+    EXPECT_TRUE(exported("jsonl").contains(
+        R"("outcome":"rejected","reason":"conflict","next_index":2,"conflict_term":2})"));
     for (const char* format : {"shiviz", "perfetto"})
-        EXPECT_NE(exported(format).find("rejected at 3, conflict"), std::string::npos) << format;
-    EXPECT_NE(exported("mermaid").find("accepted up to 5"), std::string::npos);
+        EXPECT_TRUE(exported(format).contains("rejected at 3, conflict")) << format;
+    EXPECT_TRUE(exported("mermaid").contains("accepted up to 5"));
 }
 
 TEST_F(MessageContent, SaysWhyAVoteWasRefused) {

@@ -38,7 +38,7 @@ TEST(MixedLogs, GiveTheResultOfTheCleanFile) {
              }) {
             const CommandResult result = check_log(fmt::format(fmt::runtime(form), one, two));
             EXPECT_EQ(result.code, term == 1 ? 1 : 0) << form << result.out << result.err;
-            EXPECT_NE(result.out.find("2 servers, 2 events"), std::string::npos) << form;
+            EXPECT_TRUE(result.out.contains("2 servers, 2 events")) << form;
         }
     }
 }
@@ -47,9 +47,8 @@ TEST(MixedLogs, SayWhatWasIgnored) {
     const std::string text =
         "\nstarting\n" + two_terms() + event(2, "leader", 2, R"(,"time":3,"level":"i")") + "bye\n";
     const std::string file = temporary_file("log");
-    EXPECT_NE(check_log(text).out.find("ignored 2 lines (first: " + file +
-                                       ":2), 2 fields (first: 'time' in " + file + ":5)\n"),
-              std::string::npos);
+    EXPECT_TRUE(check_log(text).out.contains("ignored 2 lines (first: " + file +
+                                             ":2), 2 fields (first: 'time' in " + file + ":5)\n"));
     const auto ignored = nlohmann::json::parse(check_log(text, {"--json"}).out)["ignored"];
     EXPECT_EQ(ignored["lines"], 2);
     EXPECT_EQ(ignored["fields"], 2);
@@ -81,7 +80,7 @@ TEST(MixedLogs, AreUndecidedIfSomethingIgnoredCouldHideAViolation) {
     for (const auto& [line, name] : cases) {
         const CommandResult result = check_log(two_terms() + line);
         EXPECT_EQ(result.code, 8) << line << result.out << result.err;
-        EXPECT_NE(result.out.find(fmt::format("--ignore {}\n", name)), std::string::npos) << line;
+        EXPECT_TRUE(result.out.contains(fmt::format("--ignore {}\n", name))) << line;
         EXPECT_EQ(check_log(two_terms() + line, {"--ignore", "x", "--ignore", name}).code, 0);
         EXPECT_EQ(check_log(two_terms() + line + event(3, "leader", 2)).code, 1) << line;
     }
@@ -147,7 +146,7 @@ TEST(MixedLogs, AreNeverHistoriesOrTraces) {
 TEST(MixedLogs, AreRefusedBeyondTheLimit) {
     const CommandResult result = check_log(two_terms() + std::string(most_log_lines, '\n'));
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("limit of 20 million lines"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("limit of 20 million lines")) << result.err;
 }
 
 }  // namespace

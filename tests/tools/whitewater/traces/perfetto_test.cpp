@@ -54,7 +54,7 @@ void expect_nested(const Json& file) {
         tracks[spot_of(slice)].emplace_back(begin, begin + length);
     }
     for (auto& [spot, slices] : tracks) {
-        std::sort(slices.begin(), slices.end(), [](const auto& one, const auto& other) {
+        std::ranges::sort(slices, [](const auto& one, const auto& other) {
             return one.first != other.first ? one.first < other.first : one.second > other.second;
         });
         std::vector<std::int64_t> open;
@@ -112,9 +112,7 @@ void expect_names(const Json& file) {
 }
 
 std::size_t count_of(const Trace& trace, Kind kind) {
-    return static_cast<std::size_t>(
-        std::count_if(trace.records.begin(), trace.records.end(),
-                      [&](const Record& record) { return record.kind == kind; }));
+    return static_cast<std::size_t>(std::ranges::count(trace.records, kind, &Record::kind));
 }
 
 TEST(Perfetto, FollowsTheRulesOfTheFormat) {

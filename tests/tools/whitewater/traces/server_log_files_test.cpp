@@ -47,7 +47,7 @@ TEST(ServerLogFiles, AreCheckedTogether) {
     EXPECT_EQ(good.out.find("passed  " + one + ", " + two + ": 2 servers, 2 events\n"), 0U);
     const std::string coverage =
         "\n  checked: 1 of 38; not checked: election_safety (roles are unknown), ";
-    EXPECT_NE(good.out.find(coverage), std::string::npos) << good.out;
+    EXPECT_TRUE(good.out.contains(coverage)) << good.out;
     EXPECT_EQ(result_of(check_command, {one, two, file_of("3", wrong)}).code, 1);
 }
 
@@ -125,7 +125,7 @@ TEST(ServerLogFiles, HaveNoLinearizationOrTimeline) {
     const std::string one = file_of("1", first);
     const CommandResult result = result_of(check_command, {one, "--html", temporary_file("out")});
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("'" + one + "' is a server log"), std::string::npos) << result.err;
+    EXPECT_TRUE(result.err.contains("'" + one + "' is a server log")) << result.err;
 }
 
 }  // namespace

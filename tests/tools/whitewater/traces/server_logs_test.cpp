@@ -18,9 +18,9 @@ using raft::Check;
 ServerLogs logs_of(const std::vector<std::string>& texts) {
     ServerLogs logs;
     for (const std::string& text : texts) {
-        const auto problem =
+        const Result<void> added =
             add_server_log(text, "log" + std::to_string(logs.files.size() + 1), logs);
-        if (problem) ADD_FAILURE() << to_text(*problem);
+        if (!added) ADD_FAILURE() << to_text(added.errors().front());
     }
     return logs;
 }
@@ -197,7 +197,7 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
         for (std::size_t i = 0; i < raft::check_count; ++i)
             comparisons[i] += verdict.comparisons[i];
     }
-    EXPECT_EQ(std::count(comparisons.begin(), comparisons.end(), 0U), 28);
+    EXPECT_EQ(std::ranges::count(comparisons, 0U), 28);
 }
 
 TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
@@ -207,8 +207,7 @@ TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     };
     EXPECT_EQ(broken_by("follower_commit_lastindex"), "state_machine_safety keeps_committed ");
     EXPECT_EQ(broken_by("leader_grants_vote"), "vote_once_per_term ");
-    EXPECT_NE(broken_by("single_node_commit_before_persist").find("leader_completeness "),
-              std::string::npos);
+    EXPECT_TRUE(broken_by("single_node_commit_before_persist").contains("leader_completeness "));
 }
 
 TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {

@@ -72,7 +72,7 @@ std::vector<std::set<Seq>> pasts(const Trace& trace) {
         std::set<Seq>& mine = past[record.seq];
         for (const Seq before : {record.cause, last[record.node]}) {
             if (before == 0) continue;
-            mine.insert(past[before].begin(), past[before].end());
+            mine.insert_range(past[before]);
             mine.insert(before);
         }
         last[record.node] = record.seq;
@@ -143,7 +143,7 @@ TEST(ShiViz, LogCanBeUploaded) {
     run.text("put x\xE2\x80\xA8y");
     const std::string log = shiviz(run.trace(), {});
     EXPECT_EQ(log.find(std::string(scenarios::shiviz_expression) + "\n\n1 "), 0U) << log;
-    EXPECT_EQ(log.find("\xE2\x80\xA8"), std::string::npos) << "it ends a line in JavaScript";
+    EXPECT_FALSE(log.contains("\xE2\x80\xA8")) << "it ends a line in JavaScript";
 }
 
 TEST(ShiViz, LogStaysValidWithHostileText) {

@@ -97,7 +97,7 @@ void expect_shown(const std::string& name, const std::string& text) {
 }
 
 std::size_t lines_of(const std::string& text) {
-    return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+    return static_cast<std::size_t>(std::ranges::count(text, '\n'));
 }
 
 TEST(Show, LeavesOutTimersDeliveriesAndRepeatedMessages) {
@@ -125,7 +125,7 @@ TEST(Show, DescribesEveryKindOfEvent) {
 TEST(Show, HasAPhraseForEveryKindOfTheSchema) {
     for (const sim::Schema::KindRow& row : kv::trace_schema().kinds) {
         std::string name = row.name;
-        std::replace(name.begin(), name.end(), ' ', '_');
+        std::ranges::replace(name, ' ', '_');
         EXPECT_NE(scenarios::phrase_for(name), nullptr) << name;
     }
     EXPECT_EQ(scenarios::phrase_for("lease granted"), nullptr);
@@ -144,11 +144,11 @@ TEST(Show, DescribesUnknownKindsWithTheNamesOfTheSchema) {
     run.event(Kind{201}, nobody);
     run.event(Kind{202}, nobody);
     const std::string text = shown(run.trace(), Detail::standard);
-    EXPECT_NE(text.find("n1 lease granted peer n2 role leader term 2 until 77 b 5: because\n"),
-              std::string::npos)
+    EXPECT_TRUE(
+        text.contains("n1 lease granted peer n2 role leader term 2 until 77 b 5: because\n"))
         << text;
-    EXPECT_NE(text.find(" nothing\n"), std::string::npos) << text;
-    EXPECT_NE(text.find(" 202\n"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains(" nothing\n")) << text;
+    EXPECT_TRUE(text.contains(" 202\n")) << text;
 }
 
 TEST(Show, ShowsOnlySelectedNodesAndMessagesToThem) {
@@ -156,11 +156,11 @@ TEST(Show, ShowsOnlySelectedNodesAndMessagesToThem) {
     options.detail = Detail::everything;
     options.nodes = NodeSet::of(node(3));
     const std::string third = show(short_run(), options);
-    EXPECT_NE(third.find("\n1 of 19 events\n"), std::string::npos) << third;
-    EXPECT_EQ(third.find(" n1 "), std::string::npos) << third;
+    EXPECT_TRUE(third.contains("\n1 of 19 events\n")) << third;
+    EXPECT_FALSE(third.contains(" n1 ")) << third;
     options.nodes = NodeSet::of(node(2));
     const std::string second = show(short_run(), options);
-    EXPECT_NE(second.find("n1 -> n2 request_vote"), std::string::npos) << second;
+    EXPECT_TRUE(second.contains("n1 -> n2 request_vote")) << second;
 }
 
 TEST(Show, ShowsOnlyTheSelectedTime) {
@@ -169,8 +169,8 @@ TEST(Show, ShowsOnlyTheSelectedTime) {
     options.from = Time{0} + milliseconds(5);
     options.to = Time{0} + milliseconds(7);
     const std::string text = show(short_run(), options);
-    EXPECT_NE(text.find("\n3 of 19 events\n"), std::string::npos) << text;
-    EXPECT_NE(text.find("[c1]"), std::string::npos) << "the state before --from counts: " << text;
+    EXPECT_TRUE(text.contains("\n3 of 19 events\n")) << text;
+    EXPECT_TRUE(text.contains("[c1]")) << "the state before --from counts: " << text;
 }
 
 TEST(Show, TruncatesLinesBetweenCharacters) {
@@ -183,17 +183,15 @@ TEST(Show, TruncatesLinesBetweenCharacters) {
     const std::string last = line.substr(line.rfind('\n') + 1);
     options.width = last.size() - 6 * 3 + 4;  // four of six stars
     const std::string text = show(run.trace(), options);
-    EXPECT_NE(text.find("step: \xE2\x98\x85\xE2\x98\x85\xE2\x98\x85\xE2\x98\x85\n"),
-              std::string::npos)
-        << text;
+    EXPECT_TRUE(text.contains("step: \xE2\x98\x85\xE2\x98\x85\xE2\x98\x85\xE2\x98\x85\n")) << text;
 }
 
 TEST(Show, ShowsSelectedKindsEvenIfTheyAreMinor) {
     ShowOptions options;
     options.kinds = {"timer_fired", "role"};
     const std::string text = show(short_run(), options);
-    EXPECT_NE(text.find("n1 timer fires"), std::string::npos) << text;
-    EXPECT_NE(text.find("\n3 of 19 events\n"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("n1 timer fires")) << text;
+    EXPECT_TRUE(text.contains("\n3 of 19 events\n")) << text;
 }
 
 TEST(Show, ShowsOnlyTheLatestCausesIfATimeIsSelected) {
@@ -201,7 +199,7 @@ TEST(Show, ShowsOnlyTheLatestCausesIfATimeIsSelected) {
     options.why = 12;
     options.from = Time{0} + milliseconds(10);
     const std::string text = show(short_run(), options);
-    EXPECT_NE(text.find("\n3 of 19 events\n"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("\n3 of 19 events\n")) << text;
 }
 
 TEST(Show, ShowsWhyAMessageWasLost) {
@@ -226,14 +224,13 @@ TEST(Show, ShowsWhyAMessageWasLost) {
     ShowOptions options;
     options.why = 7;
     const std::string cut = show(run.trace(), options);
-    EXPECT_NE(cut.find(" active fault: partition n1 | n2 n3 (event 2)\n"), std::string::npos)
-        << cut;
-    EXPECT_EQ(cut.find("active fault: cut"), std::string::npos) << cut;
-    EXPECT_EQ(cut.find("active fault: crash"), std::string::npos) << cut;
-    EXPECT_EQ(cut.find("active fault: heal"), std::string::npos) << cut;
+    EXPECT_TRUE(cut.contains(" active fault: partition n1 | n2 n3 (event 2)\n")) << cut;
+    EXPECT_FALSE(cut.contains("active fault: cut")) << cut;
+    EXPECT_FALSE(cut.contains("active fault: crash")) << cut;
+    EXPECT_FALSE(cut.contains("active fault: heal")) << cut;
     options.why = 10;
     const std::string down = show(run.trace(), options);
-    EXPECT_NE(down.find(" n3 is down (event 8)\n"), std::string::npos) << down;
+    EXPECT_TRUE(down.contains(" n3 is down (event 8)\n")) << down;
 }
 
 TEST(Show, SaysWhyAnEntryWasSkipped) {
@@ -245,16 +242,15 @@ TEST(Show, SaysWhyAnEntryWasSkipped) {
         applied.term = 2;
     }
     const std::string text = show(run.trace(), ShowOptions{});
-    EXPECT_NE(text.find("n1 skips entry 7 (term 2): its session has expired"), std::string::npos)
-        << text;
-    EXPECT_EQ(text.find("applies"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("n1 skips entry 7 (term 2): its session has expired")) << text;
+    EXPECT_FALSE(text.contains("applies")) << text;
 }
 
 TEST(Show, SaysThatALeaseHasNoEnd) {
     TraceBuilder run;
     run.event(TraceKind::leased, node(1)).b = static_cast<std::uint64_t>(Time::never().us);
     const std::string text = show(run.trace(), ShowOptions{});
-    EXPECT_NE(text.find("n1 has a lease without an end\n"), std::string::npos) << text;
+    EXPECT_TRUE(text.contains("n1 has a lease without an end\n")) << text;
 }
 
 TEST(Show, WrapsLongLinesBelowTheDescription) {
@@ -264,9 +260,8 @@ TEST(Show, WrapsLongLinesBelowTheDescription) {
     const std::string words = "   0.007000s     7  [c1] .0  .0  n1 -> n2 request_vote\n";
     const std::string rest = "                                 term 1\n";
     options.wrap = 54;
-    EXPECT_EQ(text.find(words), std::string::npos) << "it fits into 60: " << text;
-    EXPECT_NE(show(short_run(), options).find(words + rest), std::string::npos)
-        << show(short_run(), options);
+    EXPECT_FALSE(text.contains(words)) << "it fits into 60: " << text;
+    EXPECT_TRUE(show(short_run(), options).contains(words + rest)) << show(short_run(), options);
 }
 
 TEST(Show, EscapesControlCharacters) {
@@ -276,12 +271,12 @@ TEST(Show, EscapesControlCharacters) {
     run.event(TraceKind::invoke, client(1)).op = OperationId{1};
     run.text("put \x1B[31m \xFF");
     const std::string text = shown(run.trace(), Detail::everything);
-    EXPECT_EQ(text.find('\x1B'), std::string::npos);
+    EXPECT_FALSE(text.contains('\x1B'));
     EXPECT_EQ(lines_of(text), 10U) << text;
 }
 
 TEST(Show, AcceptsAnEmptyTrace) {
-    EXPECT_NE(shown(Trace{}, Detail::standard).find("0 of 0 events"), std::string::npos);
+    EXPECT_TRUE(shown(Trace{}, Detail::standard).contains("0 of 0 events"));
 }
 
 TEST(Show, HasALetterForEveryRole) {

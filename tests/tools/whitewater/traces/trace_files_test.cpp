@@ -35,7 +35,7 @@ TEST(TraceCommand, ReportsInvalidOptions) {
         return result.err;
     };
     const auto expect = [](const std::string& text, const std::string& part) {
-        EXPECT_NE(text.find(part), std::string::npos) << text;
+        EXPECT_TRUE(text.contains(part)) << text;
     };
     expect(error({}), "--to: choose a format: jsonl, binary, shiviz");
     expect(error({"--to", "perfeto"}), "did you mean 'perfetto'?");
@@ -58,9 +58,9 @@ TEST(TraceCommand, PrintsTheRegularExpressionForShiViz) {
     const CommandResult result =
         result_of(trace_command, {file, "--to", "shiviz", "--kind", "role,vote"});
     EXPECT_EQ(result.code, 0);
-    EXPECT_NE(result.err.find("(?<host>"), std::string::npos) << result.err;
-    EXPECT_EQ(result.out.find(" send "), std::string::npos) << result.out;
-    EXPECT_NE(result.out.find(" vote "), std::string::npos) << result.out;
+    EXPECT_TRUE(result.err.contains("(?<host>")) << result.err;
+    EXPECT_FALSE(result.out.contains(" send ")) << result.out;
+    EXPECT_TRUE(result.out.contains(" vote ")) << result.out;
 }
 
 TEST(TraceCommand, ReadsTextThatOtherProgramsHaveSaved) {
@@ -91,9 +91,7 @@ std::vector<Reading> readings(const std::string& whole, const std::string& page)
             {"trace", trace_command, {"--to", "shiviz"}},
             {"diff", diff_command, {whole}},
             {"diff the other way",
-             [](const Words& words) {
-                 return diff_command({words[1], words[0]});
-             },
+             [](const Words& words) { return diff_command({words[1], words[0]}); },
              {whole}}};
 }
 
@@ -111,7 +109,7 @@ void expect_refused(ByteView bytes, const std::string& error) {
         const std::string where = fmt::format("{} of {} bytes", reading.name, bytes.size());
         EXPECT_EQ(result.code, 2) << where;
         EXPECT_EQ(result.out, "") << where;
-        EXPECT_NE(result.err.find(error), std::string::npos) << where << ": " << result.err;
+        EXPECT_TRUE(result.err.contains(error)) << where << ": " << result.err;
         EXPECT_EQ(result.err.find(file), 0U) << where << ": " << result.err;
     }
 }

@@ -20,14 +20,13 @@ class Answer {
                                                   scenarios::EventFormatter::Wording::sentences);
         ShowOptions options;
         for (const sim::Record& event : run.trace.records)
-            if (formatter.describe(event).find(words_of_event) != std::string::npos)
-                options.why = event.seq;
+            if (formatter.describe(event).contains(words_of_event)) options.why = event.seq;
         write_reasons(run.trace, options, [this](std::string_view piece) { text_ += piece; });
         text_.erase(0, text_.find("why event"));
     }
 
     ::testing::AssertionResult has(const std::string& words) const {
-        return ::testing::AssertionResult(text_.find(words) != std::string::npos) << text_;
+        return ::testing::AssertionResult(text_.contains(words)) << text_;
     }
 
   private:

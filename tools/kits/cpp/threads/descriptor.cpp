@@ -108,7 +108,7 @@ long duplicate_from(const Slot& slot, int lowest, int flags) {
 }  // namespace
 
 struct stat Descriptor::status() const {
-    struct stat simulated {};
+    struct stat simulated{};
     simulated.st_mode = type | S_IRUSR | S_IWUSR;
     simulated.st_nlink = 1;
     simulated.st_blksize = 4096;

@@ -274,7 +274,7 @@ void prepare_guard() {
     // This is static so that only the first start registers the function. A fork inherits it.
     [[maybe_unused]] static const int registered = pthread_atfork(refuse_fork, nullptr, nullptr);
 
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_sigaction = on_trapped_call;
     action.sa_flags = SA_SIGINFO | SA_NODEFER;
     sigaction(SIGSYS, &action, nullptr);

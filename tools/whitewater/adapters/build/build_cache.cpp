@@ -47,7 +47,7 @@ std::uintmax_t size_of_tree(const fs::path& folder) {
     std::error_code is_gone;
     for (fs::recursive_directory_iterator file(folder, is_gone), end; file != end;
          file.increment(is_gone)) {
-        struct stat status {};
+        struct stat status{};
         if (::lstat(file->path().c_str(), &status) == 0)
             bytes += static_cast<std::uintmax_t>(status.st_blocks) * 512;
     }
@@ -170,8 +170,7 @@ std::uint64_t hash_of_tree(const fs::path& folder) {
         if (entry->path().filename() == "target") entry.disable_recursion_pending();
         if (!entry->is_regular_file(unreadable)) continue;
         const std::uint64_t name = hash_text(entry->path().lexically_relative(folder).string());
-        if (const Result<Bytes> file = read_file(entry->path()))
-            sum += hash_bytes(file.value(), name);
+        if (const Result<Bytes> file = read_file(entry->path())) sum += hash_bytes(*file, name);
     }
     return sum;
 }

@@ -82,12 +82,11 @@ std::optional<std::uint64_t> hash_of_files(const fs::path& top) {
             sum += hash_text(fs::weakly_canonical(path).native(), hash_text(path.native()));
         } else if (entry->is_regular_file()) {
             const Result<Bytes> start = read_file(path, most_bytes_to_read);
-            if (!start || names_path_outside(path, as_text(start.value()), top))
-                return std::nullopt;
+            if (!start || names_path_outside(path, as_text(*start), top)) return std::nullopt;
             // A build tool may have missed a change because of the file's time. Then `touch` must
             // lead to another build.
             const auto time = entry->last_write_time().time_since_epoch().count();
-            sum += hash_bytes(start.value(), hash_text(path.native() + std::to_string(time)));
+            sum += hash_bytes(*start, hash_text(path.native() + std::to_string(time)));
         }
     }
     return sum;
@@ -122,10 +121,9 @@ std::optional<std::uint64_t> hash_of_checkout(const fs::path& checkout) {
 std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
     const std::string& version = request.version;
     const auto is_allowed = [](unsigned char c) {
-        return std::isalnum(c) != 0 ||
-               std::string_view(".-+_/").find(static_cast<char>(c)) != std::string_view::npos;
+        return std::isalnum(c) != 0 || std::string_view(".-+_/").contains(static_cast<char>(c));
     };
-    if (version.starts_with('-') || !std::all_of(version.begin(), version.end(), is_allowed))
+    if (version.starts_with('-') || !std::ranges::all_of(version, is_allowed))
         return about("--raft-version",
                      fmt::format("'{}' is not a version such as v1.6.0", version));
     if (request.checkout.empty()) return std::nullopt;
@@ -203,7 +201,7 @@ Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manif
         return about("--raft", "cannot build " + manifest.name + build.places_text());
     const Result<Bytes> file = read_file(adapter_in(out));
     if (!file) return file.errors();
-    return hash_bytes(file.value());
+    return hash_bytes(*file);
 }
 
 }  // namespace
@@ -215,7 +213,7 @@ std::string_view without_v(std::string_view version) {
 bool is_exact_version(const std::string& version) {
     const std::string_view numbers =
         without_v(version).substr(0, without_v(version).find_first_of("-+"));
-    return std::count(numbers.begin(), numbers.end(), '.') == 2 &&
+    return std::ranges::count(numbers, '.') == 2 &&
            numbers.find_first_not_of("0123456789.") == std::string_view::npos;
 }
 
@@ -272,7 +270,7 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
         if (const std::optional<BuiltAdapter> adapter = cached()) return *adapter;
         const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);
         if (!file) return file.errors();
-        const std::uint64_t hash = sources.value_or(file.value());
+        const std::uint64_t hash = sources.value_or(*file);
         // If the user has saved a file during the build, nobody knows which version it has read.
         if (inputs && inputs == hash_of_inputs(manifest, request, toolchain))
             cache.note_result(*inputs, hash);

@@ -48,7 +48,7 @@ Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::st
 }  // namespace
 
 bool matches_any(const std::vector<std::string>& patterns, const std::string& file) {
-    return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
+    return std::ranges::any_of(patterns, [&](const std::string& pattern) {
         return ::fnmatch(pattern.c_str(), file.c_str(), 0) == 0;
     });
 }
@@ -57,7 +57,7 @@ Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
                                                    const std::string& counters) {
     const Result<std::string> table =
         table_of_counters(adapter, counters, "WHITEWATER_MISSED_LINES=1");
-    return table ? functions_in(table.value()) : table.errors();
+    return table ? functions_in(*table) : table.errors();
 }
 
 // Returns lines that list the functions which never ran, and the share of the statements that did.
@@ -71,7 +71,7 @@ Result<std::string> coverage_summary(std::string_view table,
     std::map<std::string, std::vector<std::string>> never_ran;  // names of functions, by file
     const Result<std::vector<CoveredFunction>> functions = functions_in(table);
     if (!functions) return functions.errors();
-    for (const CoveredFunction& function : functions.value()) {
+    for (const CoveredFunction& function : *functions) {
         if (matches_any(replaced, function.file)) {
             left_out += function.statements;
             continue;
@@ -100,10 +100,9 @@ Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::stri
                                     const std::string& table_file) {
     const Result<std::string> table = table_of_counters(adapter, counters);
     if (!table) return table.errors();
-    Result<std::string> summary = coverage_summary(table.value(), adapter.manifest.replaced);
-    if (summary &&
-        write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + table.value()))
-        summary.value() += fmt::format("  {} has each function\n", table_file);
+    Result<std::string> summary = coverage_summary(*table, adapter.manifest.replaced);
+    if (summary && write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
+        *summary += fmt::format("  {} has each function\n", table_file);
     return summary;
 }
 

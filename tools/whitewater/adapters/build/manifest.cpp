@@ -38,8 +38,8 @@ Result<fs::path> folder_of_adapter(const std::string& raft) {
     }
     const Result<std::vector<std::string>> shipped = shipped_libraries();
     if (!shipped) return shipped.errors();
-    const std::vector<std::string>& names = shipped.value();
-    if (std::find(names.begin(), names.end(), raft) != names.end())
+    const std::vector<std::string>& names = *shipped;
+    if (std::ranges::contains(names, raft))
         return fs::canonical(installed_folder("guests") / raft.substr(1), ignored);
     return about("--raft",
                  fmt::format("{} is none of {}{}", raft, fmt::join(names, ", "),
@@ -57,23 +57,22 @@ fs::path builder_named(const std::string& name, const fs::path& folder) {
 // Parses the file, and calls `read(json, field)`. `field(key)` returns that field and remembers its
 // key, so that an error can say which field is missing or has the wrong type.
 template <class Read>
-std::optional<Diagnostic> read_manifest(const std::string& file, const Read& read) {
+Result<void> read_manifest(const std::string& file, const Read& read) {
     const Result<Bytes> text = read_file(file, largest_manifest);
-    if (!text) return text.errors().front();
+    if (!text) return text.errors();
     // read_file() stops soon after the limit, but reports no error for that.
-    if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
+    if (text->size() > largest_manifest) return about(file, "it has more than 64 KiB");
     std::string place;  // the field that is being read
     try {
-        const auto json = scenarios::parse_json(as_text(ByteView(text.value())));
+        const auto json = scenarios::parse_json(as_text(ByteView(*text)));
         if (json.contains("format") && json["format"] != manifest_format)
             return about(file, fmt::format("\"format\" is {}, but this Whitewater reads only {}",
                                            json["format"].dump(), manifest_format));
-        read(
-            json, [&](const std::string& key) -> const auto& {
-                place = fmt::format("\"{}\": ", key);
-                return json.at(key);
-            });
-        return std::nullopt;
+        read(json, [&](const std::string& key) -> const auto& {
+            place = fmt::format("\"{}\": ", key);
+            return json.at(key);
+        });
+        return {};
     } catch (const nlohmann::json::exception& error) {
         const std::string words = error.what();  // they begin with "[json.exception.…] "
         return about(file, place + words.substr(words.find(' ') + 1));
@@ -115,7 +114,7 @@ bool names_library(const std::string& raft) {
 Result<LibraryManifest> manifest_of(const std::string& raft) {
     const Result<fs::path> folder = folder_of_adapter(raft);
     if (!folder) return folder.errors();
-    LibraryManifest manifest{raft, folder.value(), {}};
+    LibraryManifest manifest{raft, *folder, {}};
     const auto read = [&manifest](const scenarios::Json& json, const auto& field) {
         manifest.builder = builder_named(field("builder"), manifest.folder);
         field("library").get_to(manifest.library);
@@ -127,7 +126,8 @@ Result<LibraryManifest> manifest_of(const std::string& raft) {
         if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);
         if (json.contains("tried")) field("tried").get_to(manifest.tried);
     };
-    if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
+    if (const auto done = read_manifest(manifest.folder / manifest_name, read); !done)
+        return done.errors();
     const std::vector<std::string>& tried = manifest.tried;
     const bool is_range =
         tried.size() == 2 && numbers_of_version(tried.front()) <= numbers_of_version(tried.back());
@@ -144,7 +144,7 @@ Result<std::vector<std::string>> field_of_manifest(const std::string& name) {
         (field(name).is_array() ? field(name) : scenarios::Json::array({field(name)}))
             .get_to(texts);
     };
-    if (const auto error = read_manifest(manifest_name, read)) return *error;
+    if (const auto done = read_manifest(manifest_name, read); !done) return done.errors();
     return texts;
 }
 
@@ -153,7 +153,7 @@ Result<std::vector<std::string>> shipped_libraries() {
     if (!folders) return folders.errors();
     std::vector<std::string> names;
     std::error_code ignored;
-    for (const fs::path folder : folders.value())
+    for (const fs::path folder : *folders)
         if (fs::exists(folder / manifest_name, ignored))
             names.push_back("@" + folder.filename().string());
     return names;

@@ -33,7 +33,7 @@ SavedVerdict verdict_beside(const std::filesystem::path& file) {
                          name == failure_files::plain;
     if (!is_ours) return {};
     const Result<SavedVerdict> saved = read_verdict(FailureFolder(file.parent_path()));
-    return saved ? saved.value() : SavedVerdict();
+    return saved ? *saved : SavedVerdict();
 }
 
 // Returns the first of three directories that has all files which the saved Raft needs: the same
@@ -51,14 +51,12 @@ Result<std::string> directory_of(const SavedVerdict& saved, const std::string& f
     const auto proves_nothing = [&](const std::string& file) {
         return file.starts_with('/') || (file == "." && !is_top);
     };
-    if (std::all_of(saved.raft_files.begin(), saved.raft_files.end(), proves_nothing))
-        places.erase(places.begin());
+    if (std::ranges::all_of(saved.raft_files, proves_nothing)) places.erase(places.begin());
     for (const path& place : places) {
         const auto is_there = [&](const std::string& file) {
             return std::filesystem::exists(place / file, ignored);
         };
-        if (is_there(".") &&
-            std::all_of(saved.raft_files.begin(), saved.raft_files.end(), is_there))
+        if (is_there(".") && std::ranges::all_of(saved.raft_files, is_there))
             return std::filesystem::proximate(place, ignored).string();
     }
     const char* option = saved.source.file.empty() ? "--raft-command" : "--raft";
@@ -90,7 +88,7 @@ void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& 
 std::vector<Diagnostic> read_json_file(const std::string& name,
                                        const std::function<void(const Json&)>& read) {
     const Result<Bytes> bytes = read_file(name);
-    return bytes ? read_json(as_text(bytes.value()), {name, 1, 1}, read) : bytes.errors();
+    return bytes ? read_json(as_text(*bytes), {name, 1, 1}, read) : bytes.errors();
 }
 
 }  // namespace whitewater::tools

@@ -28,12 +28,11 @@ std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Dia
     const std::string name = is_range ? "seeds" : "seed";
     const Result<Seeds> seeds = parse_seeds("--" + name, given[name].as<std::string>());
     // People write --seeds 100 and expect a hundred seeds.
-    if (seeds && is_range && seeds.value().last > 1 &&
-        read_count(given[name].as<std::string>()).value)
+    if (seeds && is_range && seeds->last > 1 && read_count(given[name].as<std::string>()).value)
         print_err("--seeds {0} runs only seed {0}; for {0} seeds, write --seeds 1..{0}\n",
-                  seeds.value().last);
-    if (seeds) return seeds.value();
-    errors.insert(errors.end(), seeds.errors().begin(), seeds.errors().end());
+                  seeds->last);
+    if (seeds) return *seeds;
+    errors.append_range(seeds.errors());
     return std::nullopt;
 }
 

@@ -274,7 +274,7 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
     const auto is_copy = [&] {
         const Result<Bytes> original = read_file(named.file);
         const Result<Bytes> copy = read_file(used.file);
-        return original && copy && original.value() == copy.value();
+        return original && copy && *original == *copy;
     };
     // An empty version agrees with any other.
     const bool has_version = named.version.empty() || used.version.empty() ||

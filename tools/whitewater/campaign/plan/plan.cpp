@@ -94,7 +94,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     const scenarios::GuestRaft* raft = options.guest ? &options.guest->raft() : nullptr;
     if (raft != nullptr && raft->mixed() != nullptr) raft = raft->mixed();
     plan.declared = features_declared_by(raft);
-    plan.options.known.insert(options.known.begin(), options.known.end());
+    plan.options.known.insert_range(options.known);
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;
     plan.upgrade_notes = options.upgrade_notes;

@@ -157,7 +157,7 @@ class UntriedList {
 
   private:
     bool is_declared(std::string_view name) const {
-        return std::count(declared_.names.begin(), declared_.names.end(), name) > 0;
+        return std::ranges::contains(declared_.names, name);
     }
     bool has_worked(std::string_view name) const {
         return evidence_.tally.worked.contains(std::string(name));

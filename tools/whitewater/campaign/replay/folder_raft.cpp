@@ -36,8 +36,7 @@ const std::string& path_of_failure(const FailureFile& file) {
 RaftSource seen_from_here(const SavedVerdict& saved, const fs::path& directory) {
     RaftSource source = saved.source;
     for (std::string* path : {&source.file, &source.checkout}) {
-        const bool is_needed =
-            std::count(saved.raft_files.begin(), saved.raft_files.end(), *path) > 0;
+        const bool is_needed = std::ranges::contains(saved.raft_files, *path);
         if (is_needed && directory != ".") *path = (directory / *path).lexically_normal();
     }
     return source;
@@ -80,7 +79,7 @@ bool vouches_for(const Project& project, const fs::path& old_version, const Fail
     const fs::path place =
         fs::proximate(file.folder, project.path_of(scenarios::kept_failures_folder), ignored);
     if (place.is_relative() && !place.string().starts_with("..")) return true;
-    return std::any_of(project.profiles.begin(), project.profiles.end(), [&](const auto& entry) {
+    return std::ranges::any_of(project.profiles, [&](const auto& entry) {
         const scenarios::ProjectValue& named = entry.second.upgrade_from;
         return named && fs::equivalent(project.path_of(named.text), old_version, ignored);
     });
@@ -93,7 +92,7 @@ std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Par
     const std::string& name = file.saved.source.upgrade_from;
     if (name.empty() || !mixes_versions(file.scenario)) return {};
     const Result<std::string> found = directory_of(file.saved, file.folder);
-    const fs::path directory = found ? found.value() : ".";
+    const fs::path directory = found ? *found : ".";
     if (options.upgrade_from.empty()) {
         std::error_code ignored;
         const bool is_there = fs::exists(directory / name, ignored);
@@ -127,7 +126,7 @@ std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& par
             if (const auto error = option_without_library(parsed)) return {*error};
         const auto guest = open_saved_raft(file, build_request_of(parsed), options.terms);
         if (!guest) return guest.errors();
-        options.guest = guest.value();
+        options.guest = *guest;
         options.has_opened_raft = true;
     }
     return add_saved_old_version(file, parsed, options);
@@ -137,7 +136,7 @@ bool names_raft_of(const Project& project, const FailureFile& file) {
     const SavedVerdict& saved = file.saved;
     if (is_raft_of(project, seen_from_here(saved, project.path_of(".")))) return true;
     const Result<std::string> directory = directory_of(saved, file.folder);
-    return directory && is_raft_of(project, seen_from_here(saved, directory.value()));
+    return directory && is_raft_of(project, seen_from_here(saved, *directory));
 }
 
 Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const BuildRequest& request,
@@ -153,19 +152,19 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Bu
     if (is_requested) std::erase(saved.raft_files, std::exchange(saved.source.checkout, ""));
     const Result<std::string> directory = directory_of(saved, file.folder);
     if (!directory) return directory.errors();
-    RaftSource source = seen_from_here(saved, directory.value());
+    RaftSource source = seen_from_here(saved, *directory);
     source.upgrade_from.clear();  // it gets a line of its own
     const bool may_run = trusts_folders() || is_bundled_release(source);
     if (is_requested) source = {source.file, "", request.version, request.checkout};
     const std::string words = raft_words(source);
-    const bool starts_elsewhere = source.file.empty() && directory.value() != ".";
-    const std::string place = starts_elsewhere ? " in " + shell_word(directory.value()) : "";
+    const bool starts_elsewhere = source.file.empty() && *directory != ".";
+    const std::string place = starts_elsewhere ? " in " + shell_word(*directory) : "";
     if (!may_run)
         return about(file.folder, fmt::format("this folder's Raft is neither bundled nor the "
                                               "project's; to run it{}, add {}",
                                               place, words));
     print_err("using the folder's Raft{}: {}\n", place, words);
-    return open_raft_at(source, terms, directory.value());
+    return open_raft_at(source, terms, *directory);
 }
 
 }  // namespace whitewater::tools

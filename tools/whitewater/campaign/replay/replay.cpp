@@ -165,7 +165,7 @@ class Replay {
             return !saved.finding.exit_path.empty() && !finding.exit_path.empty() &&
                    finding.exit_path != saved.finding.exit_path;
         });
-        if (std::any_of(findings.begin(), findings.end(), is_symptom)) return true;
+        if (std::ranges::any_of(findings, is_symptom)) return true;
         return !findings.empty() && findings.front().is_stored_as(saved.finding.id);
     }
 
@@ -223,7 +223,7 @@ class Replay {
         const Result<sim::Trace> recorded = load_trace(saved.trace_file);
         if (!recorded) return recorded.errors();
         const sim::Seq event = saved.saved.finding.event;
-        const sim::Trace& trace = recorded.value();
+        const sim::Trace& trace = *recorded;
         const sim::Seq last = event == 0 ? trace.records.size() : event;
         // A run that has killed its worker has no fingerprint.
         const bool is_unchanged =
@@ -316,7 +316,7 @@ class Replay {
         // Only the saved trace has the test's finding.
         if (failure_.saved.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = read_file(failure_.trace_file))
-                files.keep({result.seed, 0}, std::move(trace.value()));
+                files.keep({result.seed, 0}, std::move(*trace));
         RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
@@ -365,7 +365,7 @@ std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
         if (!folder.has(name)) continue;
         Result<FailureFile> form = read_failure(folder.file(name), setup, std::nullopt);
         if (!form) return form.errors();
-        forms.push_back(std::move(form.value().scenario));
+        forms.push_back(std::move(form->scenario));
     }
     // A replay tries the last scenario with other seeds. If the folder has only the original, as
     // after --no-shrink, list that one twice.

@@ -35,19 +35,18 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     const Result<sim::Trace> trace = sim::read_trace(bytes, file);
     if (!trace) return trace.errors();
     if (seeds) return about("--seed", "a trace has its own seed; name the scenario file instead");
-    Result<Scenario> scenario =
-        scenarios::parse(trace.value().scenario, trace.value().scenario_file);
+    Result<Scenario> scenario = scenarios::parse(trace->scenario, trace->scenario_file);
     if (!scenario) return scenario.errors();
-    const std::uint64_t seed = trace.value().seed;
-    const std::vector<std::string>& known = trace.value().known;
-    FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
+    const std::uint64_t seed = trace->seed;
+    const std::vector<std::string>& known = trace->known;
+    FailureFile failure{std::move(*scenario), {seed, seed}, {}, file};
     failure.is_trace = true;
     failure.scenario.setup.seed = seed;
-    failure.saved.saved_by = trace.value().version;
-    failure.saved.raft = trace.value().raft;
-    failure.saved.raft_flags = trace.value().raft_flags;
+    failure.saved.saved_by = trace->version;
+    failure.saved.raft = trace->raft;
+    failure.saved.raft_flags = trace->raft_flags;
     failure.saved.options.known = {known.begin(), known.end()};
-    failure.saved.options.fail_on = raft::gravity_named(trace.value().fail_on);
+    failure.saved.options.fail_on = raft::gravity_named(trace->fail_on);
     return failure;
 }
 
@@ -62,10 +61,9 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     if (!saved) return saved.errors();
     Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
     if (!failure) return failure;
-    failure.value().saved = saved.value();
-    failure.value().folder = folder.path();
-    if (folder.has(failure_files::trace))
-        failure.value().trace_file = folder.file(failure_files::trace);
+    failure->saved = *saved;
+    failure->folder = folder.path();
+    if (folder.has(failure_files::trace)) failure->trace_file = folder.file(failure_files::trace);
     return failure;
 }
 
@@ -84,30 +82,29 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
         return read_from_folder(FailureFolder(word), setup, seeds);
     const Result<std::vector<ScenarioFile>> files = find_scenarios({word});
     if (!files) return files.errors();
-    if (files.value().size() != 1) return about(word, "name one scenario at a time");
-    const ScenarioFile& file = files.value().front();
+    if (files->size() != 1) return about(word, "name one scenario at a time");
+    const ScenarioFile& file = files->front();
     const Result<Bytes> bytes = read_input(file.path);
     if (!bytes) return bytes.errors();
-    const bool is_trace = tools::is_trace(bytes.value());
+    const bool is_trace = tools::is_trace(*bytes);
     Result<FailureFile> failure = FailureFile{};
     if (is_trace) {
-        failure = read_from_trace(bytes.value(), file.name, seeds);
-    } else if (Result<Scenario> parsed =
-                   scenarios::parse_with_hints(as_text(bytes.value()), file.name)) {
-        for (const Diagnostic& warning : warnings_about(parsed.value()))
+        failure = read_from_trace(*bytes, file.name, seeds);
+    } else if (Result<Scenario> parsed = scenarios::parse_with_hints(as_text(*bytes), file.name)) {
+        for (const Diagnostic& warning : warnings_about(*parsed))
             if (!FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete())
                 print_diagnostic(warning);
-        failure.value().scenario = std::move(parsed.value());
+        failure.value().scenario = std::move(*parsed);
     } else {
         return parsed.errors();
     }
     if (!failure) return failure;
-    Scenario& scenario = failure.value().scenario;
+    Scenario& scenario = failure->scenario;
     scenario.source.is_of_failure =
         is_trace || FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
     if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
-    if (!is_trace) failure.value().seeds = seeds.value_or(own_seeds(scenario));
+    if (!is_trace) failure->seeds = seeds.value_or(own_seeds(scenario));
     return failure;
 }
 
@@ -119,10 +116,10 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
     Result<FailureFile> shrunk =
         read_failure(folder.file(failure_files::shrunk), setup, std::nullopt);
     if (!shrunk) return shrunk;
-    shrunk.value().saved = found.saved;
-    shrunk.value().saved.finding.event = 0;
-    shrunk.value().folder = found.folder;
-    shrunk.value().trace_file = folder.file(failure_files::shrunk_trace);
+    shrunk->saved = found.saved;
+    shrunk->saved.finding.event = 0;
+    shrunk->folder = found.folder;
+    shrunk->trace_file = folder.file(failure_files::shrunk_trace);
     return shrunk;
 }
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <utility>
 
 #include "scenarios/triage/comparison.hpp"
 #include "tools/whitewater/campaign/replay/folder_raft.hpp"
@@ -62,10 +63,10 @@ Result<std::shared_ptr<Guest>> open_failed_raft(const FailureFile& failure, Gues
     const Result<Project> project = project_here();
     const scenarios::RaftSource& source = failure.saved.source;
     if (!project || source.is_empty() || is_bundled_release(source) ||
-        !names_raft_of(project.value(), failure))
+        !names_raft_of(*project, failure))
         return open_saved_raft(failure, {}, terms);
-    if (const std::optional<Diagnostic> error = build_project(project.value())) return *error;
-    return open_raft_of(project.value(), terms);
+    if (const auto done = build_project(*project); !done) return done.errors();
+    return open_raft_of(*project, terms);
 }
 
 }  // namespace
@@ -99,7 +100,7 @@ OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure, const Scenari
                 "own Raft, and name this one with --base."};
     // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.
     SimulationOptions both = options;
-    both.base = std::exchange(both.guest, failed_raft.value());
+    both.base = std::exchange(both.guest, *failed_raft);
     const Suspect suspect = compare_failure(failure.saved, original, both, /*budgets=*/1);
     return {suspect.attribution, evidence_for(suspect, "the folder's Raft", "this one")};
 }
@@ -116,15 +117,14 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     const Project project = project_of(source).value_or(project_for_raft(source));
     const Result<Base> opened = open_base(base, project, options);
     if (!opened) return opened.errors();
-    options.base = opened.value().guest;
-    print_err("comparing with the base {}\n", opened.value().title);
+    options.base = opened->guest;
+    print_err("comparing with the base {}\n", opened->title);
     const Suspect suspect = compare_failure(failure.saved, original, options, budgets);
     // In the order of scenarios::Attribution.
     constexpr std::array verdicts{"can't tell whether the base has the failure",
                                   "the failure is new", "the failure is pre-existing"};
-    print_wrapped(printable_lines(
-        fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
-                    evidence_for(suspect))));
+    print_wrapped(printable_lines(fmt::format(
+        "{}\n  {}\n", verdicts[std::to_underlying(suspect.attribution)], evidence_for(suspect))));
     if (suspect.attribution != scenarios::Attribution::is_new) return {};
     const scenarios::RunResult result = result_in_new_process(original, options);
     if (const auto difference = first_difference_in(original, result, options))

@@ -73,7 +73,7 @@ Result<Plan> CampaignFolder::read_plan() const {
 std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
     const Result<Plan> read = read_plan();
     if (!read) return read.errors();
-    const Plan& saved = read.value();
+    const Plan& saved = *read;
     if (plan.scenarios.empty()) {
         plan.scenarios = saved.scenarios;
         plan.left_out = saved.left_out;
@@ -110,12 +110,12 @@ Result<ShardProgress> CampaignFolder::read_results(
     for (std::string line; std::getline(log, line) && !log.eof(); ++place.line) {
         const Result<RunRecord> record = parse_record(line, place);
         if (!record) return record.errors();
-        if (progress.runs == plan.size() || record.value().run != plan.at(progress.runs))
+        if (progress.runs == plan.size() || record->run != plan.at(progress.runs))
             return Diagnostic{place, "the file is corrupt: this is not the next run of the plan",
                               ""};
-        progress.add(record.value(), plan);
+        progress.add(*record, plan);
         log_size_ += line.size() + 1;
-        next(record.value());
+        next(*record);
     }
     if (!log.eof()) return about(place.file, fmt::format("cannot read: {}", std::strerror(errno)));
     return progress;

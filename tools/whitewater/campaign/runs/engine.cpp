@@ -25,8 +25,7 @@ bool was_killed_from_outside(const programs::Outcome& outcome) {
 // must be repeated later, and not saved as a failure.
 void blame_exit_on_interrupt(scenarios::RunResult& result) {
     const bool has_exited =
-        std::any_of(result.findings.begin(), result.findings.end(),
-                    [](const scenarios::Finding& finding) { return finding.name == "exit"; });
+        std::ranges::contains(result.findings, "exit", &scenarios::Finding::name);
     if (!has_exited) return;
     result.verdict = scenarios::Verdict::interrupted;
     result.findings = {scenarios::make_finding(result.verdict, "interrupted.by_user",
@@ -140,7 +139,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         result.raft = options.raft();
         const bool has_only_listed_bugs =
             !answer.failures.empty() &&
-            std::all_of(answer.failures.begin(), answer.failures.end(), campaign.is_listed_bug);
+            std::ranges::all_of(answer.failures, campaign.is_listed_bug);
         if (!result.findings.empty() && !is_inconclusive(result) && !has_only_listed_bugs) {
             const std::string& id = result.findings[0].id;
             // A run that was the first in its process can't depend on earlier runs.

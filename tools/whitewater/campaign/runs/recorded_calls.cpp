@@ -43,7 +43,7 @@ class CallPartWriter {
         const Bytes bytes = serialized(part);
         const std::size_t end = sizeof size_ + size_ + bytes.size();
         if (end > room_.size()) grow_to(std::max(2 * end, first_room));
-        std::copy(bytes.begin(), bytes.end(), room_.data() + end - bytes.size());
+        std::ranges::copy(bytes, room_.data() + end - bytes.size());
         store_le(size_ += bytes.size(), room_.data());
     }
 
@@ -89,8 +89,7 @@ std::optional<Finding> unexpected_end(const programs::Outcome& repetition,
     const Finding& end = repeated.findings.front();
     // The ID of a crash may quote the last line of the log, which only a recorded run writes.
     const auto is_alike = [&end](const Finding& finding) { return finding.name == end.name; };
-    bool original_had_it =
-        std::any_of(original.findings.begin(), original.findings.end(), is_alike);
+    bool original_had_it = std::ranges::any_of(original.findings, is_alike);
     for (const scenarios::ExcusedFinding& excused : original.excused)
         original_had_it |= is_alike(excused.finding);
     if (original_had_it && repeated.figures.steps >= original.figures.steps) return std::nullopt;

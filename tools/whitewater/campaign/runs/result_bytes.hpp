@@ -99,7 +99,7 @@ Value read_value(Reader& reader) {
         value = as_text(reader.blob());
     } else if constexpr (std::is_trivially_copyable_v<Value>) {
         const ByteView bytes = reader.raw(sizeof value);
-        std::copy(bytes.begin(), bytes.end(), reinterpret_cast<std::uint8_t*>(&value));
+        std::ranges::copy(bytes, reinterpret_cast<std::uint8_t*>(&value));
     } else if constexpr (requires { typename Value::mapped_type; }) {
         for (std::uint64_t left = reader.u64(); left > 0; --left) {
             const auto key = read_value<typename Value::key_type>(reader);

@@ -129,12 +129,12 @@ Result<Swarm> swarm_of(const ScenarioText& file, const Plan& plan,
     Result<Scenario> base = scenarios::parse_with_hints(source.text, source.name);
     if (!base) return base.errors();
     Swarm swarm;
-    swarm.base = std::move(base.value());
+    swarm.base = std::move(*base);
     std::vector<Diagnostic> errors = override_setup(swarm.base, options.setup, &swarm.fixed);
     if (errors.empty()) errors = missing_features(swarm.base);
     if (!errors.empty()) return errors;
     for (const scenarios::SetupLine& line : swarm.base.source.setup)
-        swarm.fixed.insert(line.settings.begin(), line.settings.end());
+        swarm.fixed.insert_range(line.settings);
     if (file.text.empty()) swarm.base.steps.clear();
     swarm.base.setup.must.reset();
     if (options.guest == nullptr) return swarm;
@@ -166,7 +166,7 @@ bool is_failed_step(const scenarios::Finding& finding) {
 // Returns true if the run had harm, such as a lost write, that was tolerated and didn't fail it.
 // The rest of such a run proves nothing.
 bool has_excused_harm(const RunResult& result) {
-    return std::any_of(result.excused.begin(), result.excused.end(), [](const auto& each) {
+    return std::ranges::any_of(result.excused, [](const auto& each) {
         return each.finding.gravity == raft::Gravity::harm;
     });
 }
@@ -180,7 +180,7 @@ bool would_show_no_more(const RunResult& result, const std::set<std::string>& kn
         return known.contains(finding.id) && scenarios::is_broken_rule(finding.id);
     };
     return !result.findings.empty() && result.findings.size() < raft::Findings::kept_per_check &&
-           std::all_of(result.findings.begin(), result.findings.end(), is_known_rule);
+           std::ranges::all_of(result.findings, is_known_rule);
 }
 
 }  // namespace
@@ -232,7 +232,7 @@ Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     for (const ScenarioText& file : plan.scenarios) {
         Result<Swarm> swarm = swarm_of(file, plan, options);
         if (!swarm) return swarm.errors();
-        runs.swarms_.push_back(std::move(swarm.value()));
+        runs.swarms_.push_back(std::move(*swarm));
     }
     return runs;
 }
@@ -282,7 +282,7 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
         .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
     // The budgets assume that all servers have the same settings.
     const bool has_same_settings =
-        std::none_of(scenario.steps.begin(), scenario.steps.end(), scenarios::new_settings_in) &&
+        std::ranges::none_of(scenario.steps, scenarios::new_settings_in) &&
         (!options_.guest || options_.guest->raft().has_same_switches(scenario));
     if (!is_measured(assignment.seed) || !has_same_settings) {
         if (notes_features(assignment.seed))

@@ -196,7 +196,7 @@ ScenarioAnswer answer_of(const programs::Outcome& outcome) {
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         // The trace comes last, without a size.
         const ByteView trace = reader.raw(reader.remaining());
-        answer.trace.assign(trace.begin(), trace.end());
+        answer.trace.assign_range(trace);
         return answer;
     }
     const Activity& activity = outcome.death->activity;
@@ -279,8 +279,8 @@ programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
         task.options.known = read_value<std::set<std::string>>(reader);
         task.is_recorded = read_value<bool>(reader);
         if (parsed) {
-            parsed.value().source.has_storm_limit = has_storm_limit;
-            const std::vector<scenarios::Scenario> only{parsed.value()};
+            parsed->source.has_storm_limit = has_storm_limit;
+            const std::vector<scenarios::Scenario> only{*parsed};
             // The pool's "seed" is only an index here. The real seed is in the scenario's text.
             const programs::Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
             return task_of(only, task)(own_seed);

@@ -19,7 +19,7 @@ class Digits {
     void add(std::uint32_t digit, std::uint32_t base) { number_ = number_ * base + digit; }
     // Adds how many of these conditions hold.
     void add_rank(std::initializer_list<bool> conditions) {
-        add(static_cast<std::uint32_t>(std::count(conditions.begin(), conditions.end(), true)),
+        add(static_cast<std::uint32_t>(std::ranges::count(conditions, true)),
             static_cast<std::uint32_t>(conditions.size() + 1));
     }
     SituationId number() const { return number_; }

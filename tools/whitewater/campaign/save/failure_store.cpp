@@ -38,7 +38,7 @@ bool has_only_first_files(const std::string& folder) {
         return name == scenario || name == verdict || name == standard_error;
     };
     const Result<std::vector<std::string>> files = entries_of(folder);
-    return files && std::all_of(files.value().begin(), files.value().end(), is_first_file);
+    return files && std::ranges::all_of(*files, is_first_file);
 }
 
 }  // namespace
@@ -340,7 +340,7 @@ std::string FolderNames::fixed_folder(const FailedRun& failed) {
 std::string FolderNames::reserve(const FailedRun& failed, const std::string& stem) {
     const auto is_of_same_failure = [&](const FailureFolder& folder) {
         const Result<SavedVerdict> saved = read_verdict(folder);
-        return options_.is_resumed && saved && saved.value().finding.id == failed.finding.id;
+        return options_.is_resumed && saved && saved->finding.id == failed.finding.id;
     };
     for (int number = 1; !stem.empty(); ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));

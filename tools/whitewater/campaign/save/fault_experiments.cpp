@@ -71,11 +71,11 @@ std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& tra
                                                            const kv::Explanation& explanation) {
     if (!trace.raft.empty() || trace.findings.empty()) return {};
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.scenario, "");
-    if (!scenario || !missing_features(scenario.value()).empty()) return {};
+    if (!scenario || !missing_features(*scenario).empty()) return {};
     scenarios::RunOptions options;
     options.known = {trace.known.begin(), trace.known.end()};
     options.fail_on = raft::gravity_named(trace.fail_on);
-    return experiment_with_faults(trace, explanation, scenario.value(), options);
+    return experiment_with_faults(trace, explanation, *scenario, options);
 }
 
 }  // namespace whitewater::tools

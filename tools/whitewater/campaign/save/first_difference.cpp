@@ -307,8 +307,7 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
     const std::vector<std::string>& change_actions = call_.change.actions;
     const std::vector<std::string>& base_actions = call_.base.actions;
     if (server.change_status == server.base_status &&
-        std::is_permutation(change_actions.begin(), change_actions.end(), base_actions.begin(),
-                            base_actions.end())) {
+        std::ranges::is_permutation(change_actions, base_actions)) {
         if (crash_of_change) std::rethrow_exception(crash_of_change);
         return;
     }

@@ -168,8 +168,8 @@ kv::Explanation explanation_of(const sim::Trace& trace) {
     Result<scenarios::Judgement> judged =
         scenarios::judge(trace, trace.scenario_file, scenarios::ExplainMode::with_explanation);
     if (!judged) return {};
-    report_refuted_steps(judged.value().explanation);
-    return std::move(judged.value().explanation);
+    report_refuted_steps(judged->explanation);
+    return std::move(judged->explanation);
 }
 
 RunResult without_verbose_details(RunResult result) {

@@ -82,7 +82,7 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
 // Inserts the first difference between two versions of the Raft into the steps of an explanation,
 // which are in the order of time.
 void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
-    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& step) {
+    const auto later = std::ranges::find_if(steps, [&](const kv::Sentence& step) {
         return !step.events.empty() && step.events.front() > difference.event;
     });
     steps.insert(later, {difference.sentence, {difference.event}});
@@ -225,7 +225,7 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
     const Result<Bytes> bytes = read_file(earlier);
     if (!bytes) print_unwritten(to_text(bytes.errors().front()));
-    if (!bytes || !write_file(copy, as_text(bytes.value()))) return false;
+    if (!bytes || !write_file(copy, as_text(*bytes))) return false;
     print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
     return true;
 }

@@ -63,11 +63,11 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     if (!folder.has(failure_files::shrunk)) return std::nullopt;
     const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
     if (!trace) return std::nullopt;
-    const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
-    for (const scenarios::Finding& first : scenarios::findings_of(trace.value())) {
+    const Result<scenarios::Scenario> scenario = scenarios::parse(trace->scenario, "");
+    for (const scenarios::Finding& first : scenarios::findings_of(*trace)) {
         if (!scenario || (symptom && first.id != *symptom)) continue;
-        Ingredients ingredients = ingredients_of(trace.value(), first);
-        ingredients.merge(ingredients_of(scenario.value().setup, /*guest=*/nullptr));
+        Ingredients ingredients = ingredients_of(*trace, first);
+        ingredients.merge(ingredients_of(scenario->setup, /*guest=*/nullptr));
         return ingredients;
     }
     return std::nullopt;
@@ -121,7 +121,7 @@ void save_cause(const FoundCause& found) {
 
 void add_other_ids(std::set<std::string> ids, ListedFailure& entry) {
     ids.erase(entry.finding.id);
-    entry.other_ids.assign(ids.begin(), ids.end());
+    entry.other_ids.assign_range(ids);
 }
 
 // Returns an entry of the summary for each cause, with what the folder of its example has.
@@ -187,7 +187,7 @@ void add_later_failures(const std::vector<RunList>& groups, std::vector<ListedFa
         for (const FailedRun* failed : later) ids.merge(ids_of(*failed));
         ids.erase(entry.finding.id);
         for (const std::string& listed : entry.other_ids) ids.erase(listed);
-        entry.later_ids.assign(ids.begin(), ids.end());
+        entry.later_ids.assign_range(ids);
 
         const FailedRun* worst = worse_harm_in(later, entry.finding);
         if (worst == nullptr) continue;

@@ -176,7 +176,7 @@ void add_findings(const Digest& digest, CampaignPage& page) {
         std::vector<std::string> facts = facts_about(failure, Length::complete);
         for (const std::string& fact : {failure.reason, failure.link})
             if (!fact.empty()) facts.push_back(fact);
-        facts.insert(facts.end(), failure.notes.begin(), failure.notes.end());
+        facts.append_range(failure.notes);
         // After a comparison with a base, the label replaces the kind, unless the failure is new.
         const bool is_unattributed = failure.status == ListedFailure::Status::unattributed;
         const bool is_compared = is_unattributed || failure.status == ListedFailure::Status::old;
@@ -243,8 +243,8 @@ CampaignPage Summary::page(const Digest& digest, Stage stage) const {
         return page;
     }
     for (const UntriedFeature& feature : digest.untried) page.facts.push_back(feature.sentence);
-    for (const std::string& warning : warnings()) page.facts.push_back(warning);
-    for (const std::string& line : lines_for_inapplicable_runs()) page.facts.push_back(line);
+    page.facts.append_range(warnings());
+    page.facts.append_range(lines_for_inapplicable_runs());
     const scenarios::Verdict worst = digest.verdict;
     page.state = failed;
     if (worst == scenarios::Verdict::passed) page.state = passed;

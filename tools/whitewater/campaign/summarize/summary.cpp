@@ -145,10 +145,9 @@ RunResult Summary::judge_whole_campaign() const {
                          "a shard stopped at an exceeded budget, but the combined shards are "
                          "within it; search again without --fail-fast"));
     const RunResult vacuity = judge_vacuity(total_, plan_.options.known);
-    result.findings.insert(result.findings.end(), vacuity.findings.begin(), vacuity.findings.end());
-    result.exemptions.insert(result.exemptions.end(), vacuity.exemptions.begin(),
-                             vacuity.exemptions.end());
-    result.known.insert(vacuity.known.begin(), vacuity.known.end());
+    result.findings.append_range(vacuity.findings);
+    result.exemptions.append_range(vacuity.exemptions);
+    result.known.insert_range(vacuity.known);
     return result;
 }
 

@@ -144,8 +144,8 @@ ListedFailure Summary::entry_for(const FailedRun& example, const RunList& runs) 
     for (const auto& [scenario, its_runs] : by_scenario) {
         const std::string name = plan_.name_of_scenario(scenario);
         if (scenario != example.run.scenario) entry.other_scenarios.push_back(name);
-        const FailedRun& first = **std::min_element(
-            its_runs.begin(), its_runs.end(), [](auto* a, auto* b) { return a->run < b->run; });
+        const FailedRun& first =
+            **std::ranges::min_element(its_runs, [](auto* a, auto* b) { return a->run < b->run; });
         entry.by_scenario[name] = {first.finding.sentence, count_of(its_runs),
                                    "first with " + run_name(first.run), first.command};
         if (scenario == example.run.scenario)
@@ -158,8 +158,8 @@ ListedFailure Summary::entry_for(const FailedRun& example, const RunList& runs) 
 std::vector<ListedFailure> Summary::failures_of_runs() const {
     if (causes_) return *causes_;
     RunList runs = failed_runs();
-    for (const FailedRun* kept : kept_runs_.all()) runs.push_back(kept);
-    std::stable_sort(runs.begin(), runs.end(), [](auto* a, auto* b) { return a->run < b->run; });
+    runs.append_range(kept_runs_.all());
+    std::ranges::stable_sort(runs, [](auto* a, auto* b) { return a->run < b->run; });
     std::vector<RunList> groups;                   // in the order of their first runs
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
     for (const FailedRun* failed : runs) {
@@ -192,8 +192,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
     for (ListedFailure& failure : entries)
         for (const auto& advice : total_.advice) {
             const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
-            if (is_same(failure.finding.id) ||
-                std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
+            if (is_same(failure.finding.id) || std::ranges::any_of(failure.other_ids, is_same))
                 failure.advice.push_back(advice.first);
         }
     for (ListedFailure& failure : entries)
@@ -203,7 +202,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
         for (ListedFailure& failure : entries) {
             const std::vector<std::string> notes = scenarios::notes_for_student(
                 *last_finished, failure.finding.id, failure.needs, failure.first_run);
-            failure.notes.insert(failure.notes.end(), notes.begin(), notes.end());
+            failure.notes.append_range(notes);
         }
     }
     for (const auto& [id, group] : total_.exemptions) {
@@ -276,7 +275,7 @@ void Summary::add_notes(Digest& digest) const {
         digest.notes.push_back(plan_.line_for_left_out(scenario));
         ++named;
     }
-    for (const std::string& line : lines_for_inapplicable_runs()) digest.notes.push_back(line);
+    digest.notes.append_range(lines_for_inapplicable_runs());
     std::vector<std::string> scenario_warnings;  // of several, only their number is shown
     for (const std::string& warning : warnings()) {
         // A warning about a scenario starts with the scenario's name instead.

@@ -45,14 +45,14 @@ Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenar
     const Result<std::vector<ScenarioFile>> files = find_scenarios({scenarios});
     if (!files) return files.errors();
     std::vector<scenarios::KnownBug> bugs;
-    for (const ScenarioFile& file : files.value()) {
+    for (const ScenarioFile& file : *files) {
         const Result<std::string> text = read_scenario_text(file);
         if (!text) return text.errors();
         using enum scenarios::BugText;
         const auto bug = parse_known_bug(
-            text.value(), file.name, file.path.ends_with(".txt") ? own_file : comment_of_scenario);
+            *text, file.name, file.path.ends_with(".txt") ? own_file : comment_of_scenario);
         if (!bug) return bug.errors();
-        bugs.push_back(bug.value());
+        bugs.push_back(*bug);
     }
     return bugs;
 }
@@ -72,10 +72,10 @@ scenarios::BugList bugs_of_unchanged_release(const Plan& plan) {
     const Result<LibraryManifest> manifest = manifest_of(adapter);
     // A kit's builder takes the release from a registry. An adapter's own builder links whatever
     // is installed, and that may be a changed copy with the same version.
-    if (!manifest || manifest.value().builder.parent_path() == manifest.value().folder)
+    if (!manifest || manifest->builder.parent_path() == manifest->folder)
         return scenarios::BugList();
-    const scenarios::RaftSource release{
-        .file = adapter, .version = std::string(without_v(manifest.value().version))};
+    const scenarios::RaftSource release{.file = adapter,
+                                        .version = std::string(without_v(manifest->version))};
     if (plan.raft_source != raft_words(release)) return scenarios::BugList();
     return scenarios::BugList(upstream_bugs_of(plan.raft_name));
 }
@@ -116,8 +116,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     for (const scenarios::KnownBug& bug : known) {
         const auto is_listed = [&bug](const std::string& id) { return lists_id(bug.cause, id); };
         if (!is_listed(failure.finding.id) || !agrees_with_needs(ingredients, bug.cause)) continue;
-        const auto in_common =
-            std::count_if(failure.other_ids.begin(), failure.other_ids.end(), is_listed);
+        const auto in_common = std::ranges::count_if(failure.other_ids, is_listed);
         if (in_common < most_in_common) continue;
         if (in_common > most_in_common) closest.clear();
         most_in_common = in_common;
@@ -138,7 +137,7 @@ const scenarios::FailedRun& worst_example_of(const scenarios::BugSighting& sight
     const auto is_worse = [](const auto& first, const auto& second) {
         return urgency_of(first.second.finding) < urgency_of(second.second.finding);
     };
-    return std::min_element(sighting.examples.begin(), sighting.examples.end(), is_worse)->second;
+    return std::ranges::min_element(sighting.examples, is_worse)->second;
 }
 
 }  // namespace

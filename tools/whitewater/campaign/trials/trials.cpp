@@ -36,7 +36,7 @@ void drop_unknown_operations(const GuestRaft& raft, scenarios::Chaos& chaos) {
     std::erase_if(chaos.clauses, [&known](const scenarios::ChaosClause& clause) {
         const auto* request = std::get_if<scenarios::ChaosRequest>(&clause.action);
         return request != nullptr && !request->operation.empty() &&
-               std::count(known.begin(), known.end(), request->operation) == 0;
+               !std::ranges::contains(known, request->operation);
     });
 }
 

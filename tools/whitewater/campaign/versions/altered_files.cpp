@@ -40,7 +40,7 @@ AlteredFiles::AlteredFiles(const fs::path& change, fs::path older, const CopyPla
 // Nothing tells which build has written it, because the user may have run `make` yesterday.
 bool AlteredFiles::contains(const fs::path& file) const {
     const auto has_file = [&file](const fs::path& folder) { return is_within(file, folder); };
-    if (std::any_of(allowed_.begin(), allowed_.end(), has_file)) return false;
+    if (std::ranges::any_of(allowed_, has_file)) return false;
     if (is_within(file, change_)) {
         const fs::path own = older_ / file.lexically_relative(change_);
         if (std::error_code ignored; !older_.empty() && fs::is_regular_file(own, ignored))

@@ -38,7 +38,7 @@ const std::chrono::system_clock::time_point start_of_command = std::chrono::syst
 
 // Goes by the time of the inode, because an installation may preserve that of the content.
 bool has_changed_since_start(const std::string& file) {
-    struct stat status {};
+    struct stat status{};
     if (::stat(file.c_str(), &status) != 0) return false;
     const auto changed = std::chrono::seconds(status.st_ctim.tv_sec) +
                          std::chrono::nanoseconds(status.st_ctim.tv_nsec);
@@ -102,10 +102,10 @@ bool looks_like_version(std::string_view name) {
 std::string shipped_original_of(const std::string& adapter) {
     const Result<LibraryManifest> copy = manifest_of(adapter);
     const Result<std::vector<std::string>> names = shipped_libraries();
-    if (!copy || !names || copy.value().is_shipped()) return {};
-    for (const std::string& name : names.value())
+    if (!copy || !names || copy->is_shipped()) return {};
+    for (const std::string& name : *names)
         if (const auto shipped = manifest_of(name);
-            shipped && shipped.value().library == copy.value().library)
+            shipped && shipped.value().library == copy->library)
             return name;
     return {};
 }
@@ -214,14 +214,14 @@ class BaseOpener {
         if (use_.is_compared) warn_of_later_commits(commit);
         const Result<BaseFiles> files = files_of_commit(commit, folder_);
         if (!files) return mistake(files.errors().front().message);
-        Result<Base> base = base_from(open_in(files.value()), title_of_commit(name_, commit));
+        Result<Base> base = base_from(open_in(*files), title_of_commit(name_, commit));
         if (base)
-            base.value().is_unchanged_head =
+            base->is_unchanged_head =
                 commit == commit_named("HEAD", folder_) &&
                 git_output(folder_, "--no-optional-locks status --porcelain -uno") == "";
         else if (const std::optional<Base> release = open_release_before(commit))
             base = *release;
-        return with_sources(std::move(base), files.value());
+        return with_sources(std::move(base), *files);
     }
 
     // Returns the newest release before the commit that can be built, if the project asks for that.
@@ -240,8 +240,8 @@ class BaseOpener {
             const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
             const Result<BaseFiles> files = files_of_commit(release, folder_);
             if (!files) continue;
-            if (const OpenedRaft raft = open_in(files.value()))
-                return Base{raft.value(), tag, title_of_commit(tag, release), name_};
+            if (const OpenedRaft raft = open_in(*files))
+                return Base{*raft, tag, title_of_commit(tag, release), name_};
         }
         return std::nullopt;
     }
@@ -323,14 +323,14 @@ class BaseOpener {
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
-        const ProjectCopy copy(plan, files.below, base_project.value().build.text,
+        const ProjectCopy copy(plan, files.below, base_project->build.text,
                                ProjectCopy::Purpose::base);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
-        if (base_project.value().build && !copy.is_whole())
-            if (const auto error = build(files, copy)) return *error;
+        if (base_project->build && !copy.is_whole())
+            if (const auto done = build(files, copy); !done) return done.errors();
         // A project's relative paths start at its file, so this makes them point into the copy.
-        base_project.value().file = copy.folder() / scenarios::project_file;
-        const RaftSource raft = raft_of(base_project.value());
+        base_project->file = copy.folder() / scenarios::project_file;
+        const RaftSource raft = raft_of(*base_project);
         if (raft.is_empty()) return about(own_file, "it names no Raft");
         if (const auto error = shares_code_with(raft)) return *error;
         // open_library() can fall back to other adapters if the base's own doesn't fit.
@@ -338,13 +338,13 @@ class BaseOpener {
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
         const auto open_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
-            return open_raft_of(base_project.value(), terms_);
+            return open_raft_of(*base_project, terms_);
         };
         OpenedRaft guest =
             is_built_library ? open_library(raft, files, copy.top()) : open_watched();
         if (!guest) return guest;
         // This comes before the copy counts as built, so that the next command notices it, too.
-        if (const std::string file = rebuilt_file_of_both(*changed_, *guest.value()); !file.empty())
+        if (const std::string file = rebuilt_file_of_both(*changed_, **guest); !file.empty())
             return mistake(
                 fmt::format("{} would run {}, too, which a build has changed; let `build` "
                             "install nothing outside the project",
@@ -353,7 +353,7 @@ class BaseOpener {
         return guest;
     }
 
-    std::optional<Diagnostic> build(const BaseFiles& files, const ProjectCopy& copy) const {
+    Result<void> build(const BaseFiles& files, const ProjectCopy& copy) const {
         print_err("building {} in {}\n", use_.noun, copy.folder().string());
         const std::string adapter = content_of(Guest::copy_of(change_.file));
         const auto build_watched = [&] {
@@ -366,7 +366,7 @@ class BaseOpener {
                                        use_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
-        if (auto error = build_project(project_)) return error;
+        if (auto done = build_project(project_); !done) return done;
         // That doesn't help if they share object files, which now look up to date.
         const std::string rebuilt = content_of(Guest::copy_of(change_.file));
         if (rebuilt != adapter &&
@@ -375,7 +375,7 @@ class BaseOpener {
                 fmt::format("the change now has the code of {}, because this keeps files outside "
                             "the project; delete them, and build inside it",
                             use_.noun));
-        return std::nullopt;
+        return {};
     }
 
     // Builds an older checkout of the library. If the project's adapter lies inside the checkout,
@@ -489,8 +489,8 @@ OpenedRaft open_raft_of(const Project& project, Guest::Terms terms) {
 
 std::optional<Project> project_of(const RaftSource& raft) {
     const Result<Project> project = project_here();
-    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
-    return project.value();
+    if (!project || !is_raft_of(*project, raft)) return std::nullopt;
+    return *project;
 }
 
 // With --upgrade-from, the base is upgraded from the same version as the change.
@@ -498,9 +498,9 @@ Result<Base> open_base(const std::string& name, const Project& project,
                        const SimulationOptions& options) {
     Result<Base> base = open_older(name, project, options, as_base);
     if (!base) return base;
-    const OpenedRaft upgraded = base.value().guest->upgraded_like(*options.guest);
+    const OpenedRaft upgraded = base->guest->upgraded_like(*options.guest);
     if (!upgraded) return upgraded.errors();
-    base.value().guest = upgraded.value();
+    base->guest = *upgraded;
     return base;
 }
 

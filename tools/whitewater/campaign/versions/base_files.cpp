@@ -108,7 +108,7 @@ fs::path folder_before_move(const fs::path& top, const std::string& commit, cons
     for (const fs::path file : git_list(top, "ls-tree -r -z --name-only " + commit)) {
         if (file == below / scenarios::project_file) return below;
         if (file.filename() == scenarios::project_file && !fs::exists(top / file) &&
-            std::count(index.begin(), index.end(), "S " + file.string()) == 0)
+            !std::ranges::contains(index, "S " + file.string()))
             removed.push_back(file.parent_path());
     }
     const bool is_project = fs::exists(top / below / scenarios::project_file);

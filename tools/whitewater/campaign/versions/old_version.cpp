@@ -18,7 +18,7 @@ scenarios::Project project_that_builds(const scenarios::RaftSource& raft,
                                        const std::filesystem::path& directory) {
     const Result<scenarios::Project> there =
         scenarios::read_project((directory / scenarios::project_file).lexically_normal());
-    if (there && is_raft_of(there.value(), raft)) return there.value();
+    if (there && is_raft_of(*there, raft)) return *there;
     return project_of(raft).value_or(project_for_raft(raft));
 }
 
@@ -63,11 +63,11 @@ Result<std::shared_ptr<Guest>> guest_upgraded_from(const std::string& name,
     const Result<Base> opened =
         open_old_version(name, project_that_builds(source, directory), options);
     if (!opened) return opened.errors();
-    const Guest& old_version = *opened.value().guest;
+    const Guest& old_version = *opened->guest;
     // The hash of a command covers only the files that it names, and not what those import.
     if (source.command.empty() && old_version.title_and_hash() == options.raft())
         print_err("note: the adapter of {} is the same file as the new one\n", name);
-    return options.guest->upgraded_from(old_version, lasting_name_of(opened.value()));
+    return options.guest->upgraded_from(old_version, lasting_name_of(*opened));
 }
 
 std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::string& directory) {
@@ -75,7 +75,7 @@ std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::s
         return {};
     const auto guest = guest_upgraded_from(options.upgrade_from, options, directory);
     if (!guest) return guest.errors();
-    options.guest = guest.value();
+    options.guest = *guest;
     options.upgrade_notes = notes_on_untested_changes(*options.guest);
     return {};
 }

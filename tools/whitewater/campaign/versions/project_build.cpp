@@ -45,7 +45,7 @@ std::vector<fs::path> adapter_files_of(const Project& project) {
         const Result<Bytes> start = read_file(file, start_of_elf.size());
         const bool is_main_jar = project.command.text.contains(
             "-jar " + file.lexically_relative(project.path_of(".")).string());
-        if (start && (is_main_jar || as_text(start.value()).starts_with(start_of_elf)) &&
+        if (start && (is_main_jar || as_text(*start).starts_with(start_of_elf)) &&
             is_within(fs::canonical(file), top) && !is_in_folder_of_tools(fs::canonical(file), top))
             files.push_back(file);
     }
@@ -64,7 +64,7 @@ bool may_be_source(std::string_view name) {
                                  ".md",   ".scenario", ".trace", ".txt",  ".xml"};
     const auto ends_name = [name](const char* ending) { return name.ends_with(ending); };
     return name.substr(name.rfind('/') + 1).contains('.') &&
-           std::none_of(endings.begin(), endings.end(), ends_name);
+           std::ranges::none_of(endings, ends_name);
 }
 
 // Returns a hash that changes with the build script, and with each source of the repository.
@@ -86,35 +86,35 @@ std::uint64_t hash_of_sources_of(const Project& project) {
     return hash;
 }
 
-std::optional<Diagnostic> run_build_of(const Project& project) {
+Result<void> run_build_of(const Project& project) {
     const BuildOutcome build = run_build(project.build.text, project.path_of("."));
-    if (build) return std::nullopt;
+    if (build) return {};
     return project.build.mistake("this command failed" + build.places_text());
 }
 
 // A build that leaves the adapter alone may have found it up to date, or may write another file by
 // now. Only building without the adapter tells those apart.
-std::optional<Diagnostic> confirm_build_of(const fs::path& file, const Project& project) {
+Result<void> confirm_build_of(const fs::path& file, const Project& project) {
     const fs::path aside = file.string() + ending_of_old_adapter;
     std::error_code problem;
     fs::rename(file, aside, problem);
     if (problem)
         return about(file, "cannot tell whether `build` writes this: " + problem.message());
-    std::optional<Diagnostic> error = run_build_of(project);
-    if (fs::exists(file)) return error;
+    Result<void> built = run_build_of(project);
+    if (fs::exists(file)) return built;
     fs::rename(aside, file, problem);
-    return error.value_or(
-        (project.raft ? project.raft : project.command)
-            .mistake(fmt::format(
-                "`build` doesn't write {} if it is missing, so it may be out of date; name the "
-                "file that it writes",
-                file.string())));
+    if (!built) return built;
+    return (project.raft ? project.raft : project.command)
+        .mistake(fmt::format(
+            "`build` doesn't write {} if it is missing, so it may be out of date; name the "
+            "file that it writes",
+            file.string()));
 }
 
 // Leaves an adapter in its place if it finds libraries beside itself, or if the cache is read-only.
 void use_own_copy_of(const fs::path& file) {
     const Result<Bytes> bytes = read_file(file);
-    const std::string_view content = bytes ? as_text(bytes.value()) : "";
+    const std::string_view content = bytes ? as_text(*bytes) : "";
     if (!content.starts_with(start_of_elf) || has_any(content, {"$ORIGIN", "${ORIGIN}"})) return;
     const std::string name =
         fmt::format("built-{:016x}", hash_text(content, hash_text(file.filename().native())));
@@ -149,14 +149,14 @@ ProjectLock::~ProjectLock() {
     if (--holders_of_lock == 0) ::close(folder_);
 }
 
-std::optional<Diagnostic> build_project(const Project& project) {
-    if (!project.build) return std::nullopt;
+Result<void> build_project(const Project& project) {
+    if (!project.build) return {};
     const ProjectLock lock(project);
     std::map<fs::path, std::uint64_t> before;
     for (const fs::path& file : adapter_files_of(project))
         before[file] = hash_of_name_and_time(file);
     print_err_lines(project.build.text + "\n");
-    if (auto error = run_build_of(project)) return error;
+    if (auto done = run_build_of(project); !done) return done;
     // The cache notes the sources from which it has seen an adapter built, so a build with nothing
     // to do needs no confirmation.
     const BuildCache cache;
@@ -170,12 +170,12 @@ std::optional<Diagnostic> build_project(const Project& project) {
         const bool is_written = before[file] != hash_of_name_and_time(file);
         const bool is_noted = !is_written && cache.noted_result(key) == state();
         if (!is_written && !is_noted)
-            if (auto error = confirm_build_of(file, project)) return error;
+            if (auto done = confirm_build_of(file, project); !done) return done;
         fs::remove(file.string() + ending_of_old_adapter, ignored);  // a kill may have left it, too
         use_own_copy_of(file);
         if (!is_noted) cache.note_result(key, state());
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace whitewater::tools

@@ -22,6 +22,6 @@ class ProjectLock {
 // Runs the `build`, if there is one, while no other command builds this project. Fails unless it
 // accounts for the adapter that the project names. From then on, this command runs its own copy of
 // that adapter, so later builds can't disturb it.
-std::optional<Diagnostic> build_project(const scenarios::Project& project);
+Result<void> build_project(const scenarios::Project& project);
 
 }  // namespace whitewater::tools

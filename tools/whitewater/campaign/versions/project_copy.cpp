@@ -89,12 +89,12 @@ CopyPlan files_of(const BaseFiles& version) {
 std::string content_of(const fs::path& file) {
     if (fs::is_symlink(file)) return fs::read_symlink(file);
     const Result<Bytes> bytes = read_file(file);
-    return std::string(bytes ? as_text(bytes.value()) : "");  // copying reports the error
+    return std::string(bytes ? as_text(*bytes) : "");  // copying reports the error
 }
 
 bool shares_a_source(const fs::path& project, const fs::path& prefix, const CopyPlan& plan) {
     const CopyPlan files = sources_in(project);
-    return std::any_of(files.begin(), files.end(), [&](const auto& entry) {
+    return std::ranges::any_of(files, [&](const auto& entry) {
         const std::string extension = entry.first.extension();
         const bool is_prose = extension.empty() || extension == ".md" || extension == ".txt";
         return !is_prose && plan.contains(prefix / entry.first);
@@ -107,7 +107,7 @@ void add_missing_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan
     for (const auto& [name, file] : sources_in(donor)) {
         const bool is_adapter_file = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
         if (!is_adapter_file || plan.contains(prefix / name)) continue;
-        if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
+        if (!content_of(file).contains('\0')) plan.emplace(prefix / name, file);
     }
 }
 

@@ -57,7 +57,7 @@ std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions&
                                         const std::string& directory = ".") {
     Result<std::shared_ptr<Guest>> guest = named_guest(parsed, options.terms, directory);
     if (!guest) return guest.errors();
-    options.guest = std::move(guest.value());
+    options.guest = std::move(*guest);
     return {};
 }
 
@@ -77,8 +77,8 @@ bool spells_out_raft_of(const Project& project, const Parsed& parsed) {
 bool plants_bug(const Parsed& parsed) {
     if (!parsed.has("set")) return false;
     const auto& settings = parsed.options["set"].as<std::vector<std::string>>();
-    return std::any_of(settings.begin(), settings.end(),
-                       [](const std::string& setting) { return setting.starts_with("mutation"); });
+    return std::ranges::any_of(
+        settings, [](const std::string& setting) { return setting.starts_with("mutation"); });
 }
 
 // Returns true if the command repeats a failure or continues a search. The project's options may
@@ -90,7 +90,7 @@ bool names_saved_run(const Parsed& parsed) {
     if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
         return scenarios::FailureFolder(file).is_complete();
     const Result<Bytes> bytes = read_input(file);
-    return bytes && is_trace(bytes.value());
+    return bytes && is_trace(*bytes);
 }
 
 // Returns the mistakes if an output would replace the project's file or its Raft.
@@ -114,7 +114,7 @@ std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
                                                 : std::filesystem::absolute(file).parent_path());
         if (!found) continue;
         const Result<Project> project = scenarios::read_project(*found);
-        if (project && !raft_of(project.value()).is_empty() && !names_saved_run(parsed))
+        if (project && !raft_of(*project).is_empty() && !names_saved_run(parsed))
             return about(file, fmt::format("this belongs to {}; run the command in that folder, or "
                                            "pass --no-project to test Whitewater's own Raft",
                                            *found));
@@ -161,7 +161,7 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
     }
     const Result<Project> found = project_here();
     if (!found) return found.errors();
-    const Project& project = found.value();
+    const Project& project = *found;
     if (!insists && plants_bug(parsed) && !raft_of(project).is_empty())
         return read_simulation_options(parsed, options);
     if (auto errors = errors_in_outputs_beside(project, parsed); !errors.empty()) return errors;
@@ -197,7 +197,7 @@ bool uses_raft_of_project(const Parsed& parsed) {
 std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
                                      SimulationOptions& options) {
     if (!names_raft(parsed) || spells_out_raft_of(project, parsed))
-        if (const auto error = build_project(project)) return {*error};
+        if (const auto done = build_project(project); !done) return done.errors();
     if (names_raft(parsed)) return open_named_raft(parsed, options);
     if (const auto error = lack_of_raft_in(project); error && !plants_bug(parsed)) return {*error};
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
@@ -223,7 +223,7 @@ std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed, SimulationOptions
     }
     if (names_raft(parsed) && !parsed.has("no-project"))
         if (const Result<Project> project = project_here())
-            return open_raft_of(project.value(), parsed, options);
+            return open_raft_of(*project, parsed, options);
     return open_named_raft(parsed, options);
 }
 
@@ -234,11 +234,10 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
     if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
     note_chosen_raft(parsed, options);
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
-    if (const Result<Project> project = project_here();
-        project && !raft_of(project.value()).is_empty()) {
+    if (const Result<Project> project = project_here(); project && !raft_of(*project).is_empty()) {
         const Guest* guest = options.guest.get();
         options.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
-        if (guest == nullptr || !is_raft_of(project.value(), guest->source()))
+        if (guest == nullptr || !is_raft_of(*project, guest->source()))
             options.ending += ", NOT the project's";
     }
     return fit_to_raft(options, scenarios);
@@ -273,7 +272,7 @@ std::string hash_of_tracked_files(const std::filesystem::path& folder) {
     for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
         for (const std::string& name : git_list(folder, files))
             if (const Result<Bytes> content = read_file(folder / name))
-                hash ^= hash_text(as_text(content.value()), hash_text(name));
+                hash ^= hash_text(as_text(*content), hash_text(name));
     return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
 }
 

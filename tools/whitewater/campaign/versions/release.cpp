@@ -42,7 +42,7 @@ std::vector<std::string> releases_behind(const Guest& guest, const LibraryManife
         const std::string numbers = release_of_tag(clue);
         const std::string release = (manifest.version.starts_with('v') ? "v" : "") + numbers;
         if (!numbers.empty() && !is_untried(manifest, release) && releases.size() < most_tries &&
-            std::count(releases.begin(), releases.end(), release) == 0)
+            !std::ranges::contains(releases, release))
             releases.push_back(release);
     }
     if (!releases.empty()) return releases;

@@ -269,7 +269,7 @@ TimeDefects time_defects_of(const Log& log, const std::vector<std::string>& igno
     if (!log.has_times || log.operations.empty()) return defects;
     // If the times agree with the lines, the lines give the order, and equal times lose nothing.
     const bool is_sorted = log.order == linearizability::EventOrder::times;
-    const bool is_excused = std::find(ignore.begin(), ignore.end(), rounded_times) != ignore.end();
+    const bool is_excused = std::ranges::contains(ignore, rounded_times);
     if (is_sorted && !is_excused) add_rounding(log, defects);
     add_units(log, defects);
     add_zones(log, defects);

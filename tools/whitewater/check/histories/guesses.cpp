@@ -34,7 +34,7 @@ std::vector<Datum> cells_of(const Logged& operation) {
     std::vector<Datum> cells = {{Datum::Kind::text, operation.call_line, 0, 0, operation.key, {}},
                                 operation.result};
     if (operation.f == "cas" && operation.argument.is_list_of(2))
-        cells.insert(cells.end(), operation.argument.items.begin(), operation.argument.items.end());
+        cells.append_range(operation.argument.items);
     else
         cells.push_back(operation.argument);
     return cells;
@@ -63,12 +63,9 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
         const auto is_same = [&](const Datum& value) {
             return text_of(value) == text_of(cell.trimmed);
         };
-        return std::pair(cell.key == wrong_answer.key,
-                         std::any_of(seen.begin(), seen.end(), is_same));
+        return std::pair(cell.key == wrong_answer.key, std::ranges::any_of(seen, is_same));
     };
-    return *std::max_element(cells.begin(), cells.end(), [&](const auto& a, const auto& b) {
-        return likeness(a) < likeness(b);
-    });
+    return *std::ranges::max_element(cells, {}, likeness);
 }
 
 void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
@@ -91,7 +88,7 @@ void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& 
 }
 
 void try_missing_key(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
-    const auto read = std::find_if(verdict.core.begin(), verdict.core.end(), [&](std::size_t i) {
+    const auto read = std::ranges::find_if(verdict.core, [&](std::size_t i) {
         return is_read_operation(log.operations[i].f) &&
                may_stand_for_nil(log.operations[i].result);
     });
@@ -124,9 +121,9 @@ std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& ve
     Result<LogVerdict> other =
         judge_log(reading, options.model, options.budget, TimelineOf::violations);
     if (!other) return LogVerdict{};
-    judge_replies(reading, options, other.value());
-    if (other.value().judgement == verdict.judgement) return std::nullopt;
-    return other.value();
+    judge_replies(reading, options, *other);
+    if (other->judgement == verdict.judgement) return std::nullopt;
+    return *other;
 }
 
 void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
@@ -150,7 +147,7 @@ std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts,
             const std::string command =
                 fmt::format("{} {}{}", options.command, line.substr(0, space),
                             value.empty() ? "" : " " + shell_word(value));
-            if (std::count(commands.begin(), commands.end(), command) > 0) continue;
+            if (std::ranges::contains(commands, command)) continue;
             commands.insert(keeps_evidence(line) ? commands.begin() + safe_count++ : commands.end(),
                             command);
         }

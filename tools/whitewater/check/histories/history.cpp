@@ -60,9 +60,8 @@ std::vector<std::string> hidden_differences(const linearizability::Log& log,
         const auto [entry, is_first] = first_by_short_form.try_emplace(form, Seen{text, line});
         if (is_first) return;
         const Seen& other = entry->second;
-        const auto position = static_cast<std::size_t>(
-            std::mismatch(text.begin(), text.end(), other.text.begin(), other.text.end()).first -
-            text.begin());
+        const auto position =
+            static_cast<std::size_t>(std::ranges::mismatch(text, other.text).in1 - text.begin());
         sentences.push_back(fmt::format("line {} has {}, but line {} has {}",
                                         log.place_of(other.line).line,
                                         excerpt_around(other.text, position),
@@ -88,8 +87,8 @@ std::size_t columns() {
 }
 
 bool has_ending(const Log& log, linearizability::Ending ending) {
-    return std::any_of(log.operations.begin(), log.operations.end(),
-                       [ending](const auto& logged) { return logged.ending == ending; });
+    return std::ranges::any_of(log.operations,
+                               [ending](const auto& logged) { return logged.ending == ending; });
 }
 
 // Names each operation by its line, and says what it is, because a line may have several.
@@ -133,7 +132,7 @@ struct HistoryResult {
         std::vector<std::string> sentences = times.notes;
         if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
             sentences.insert(sentences.begin(), times.why_orderless);
-        sentences.insert(sentences.end(), assumptions.begin(), assumptions.end());
+        sentences.append_range(assumptions);
         return sentences;
     }
 };
@@ -292,8 +291,7 @@ void use_process_names(const Log& log, linearizability::Timeline& timeline) {
         const auto is_meant = [word](const auto& name) {
             return word == fmt::format("c{}'s ", name.first);
         };
-        const auto name =
-            std::find_if(log.process_names.begin(), log.process_names.end(), is_meant);
+        const auto name = std::ranges::find_if(log.process_names, is_meant);
         sentence += name == log.process_names.end() ? std::string(word)
                                                     : fmt::format("{}'s ", name->second);
     }
@@ -349,7 +347,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
     // Looking for more may repeat the search, and could only lead to undecided again.
     if (verdict.judgement == linearizability::Judgement::undecided) return;
     try_other_readings(log, exact, verdict, options);
-    found.insert(found.end(), result.times.doubts.begin(), result.times.doubts.end());
+    found.append_range(result.times.doubts);
     for (const linearizability::Omission& doubt : found)
         log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "", doubt.readings},
                            doubt.file, doubt.line);
@@ -360,7 +358,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
              "--together"},
             log.file, log.operations.front().call_line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
-    for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
+    result.doubts.append_range(doubtful_fields(log, verdict, options));
     result.commands = commands_to_settle(result.doubts, verdict.judgement, options);
 }
 
@@ -389,8 +387,8 @@ Result<HistoryResult> judge_history(Log& log, const CheckHistoryOptions& options
                                     ? judge_log(log, options.model, options.budget, timeline_of)
                                     : LogVerdict();
     if (!judged) return judged.errors();
-    HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
-    result.assumptions = assumed.value();
+    HistoryResult result{log, std::move(*judged), {}, time_defects_of(log, options.ignore)};
+    result.assumptions = *assumed;
     add_doubts(log, exact, options, result);
     return result;
 }
@@ -399,7 +397,7 @@ Result<HistoryResult> judge_history(Log& log, const CheckHistoryOptions& options
 
 bool history_passes(Log& log, const CheckHistoryOptions& options) {
     const Result<HistoryResult> result = judge_history(log, options);
-    return result && result.value().verdict() == scenarios::Verdict::passed;
+    return result && result->verdict() == scenarios::Verdict::passed;
 }
 
 bool is_history(std::string_view text) {
@@ -418,7 +416,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
-    const HistoryResult& result = judged.value();
+    const HistoryResult& result = *judged;
     const LogVerdict& verdict = result.judged;
     // Warn only if the lines should have been in order. That can't be expected of several files, of
     // an etcd report, or of lines that each hold both a call and its end.

@@ -109,9 +109,9 @@ std::string advice_on(const History& history, const std::string& key) {
         const bool may_have_written = outcome == Outcome::ok || outcome == Outcome::unknown;
         if (request.kind != Kind::get && may_have_written) written.push_back(request.argument);
     }
-    std::sort(written.begin(), written.end());
+    std::ranges::sort(written);
     std::vector<std::string_view> wishes;
-    if (std::adjacent_find(written.begin(), written.end()) != written.end())
+    if (std::ranges::adjacent_find(written) != written.end())
         wishes.emplace_back("no value is written twice");
     if (has_silent_cas) wishes.emplace_back("a failed cas reports what it found");
     if (wishes.empty()) return "record a shorter history";
@@ -126,28 +126,27 @@ Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
     const Deadline deadline(options.budget);
-    const linearizability::Verdict result =
-        until(deadline.verdict,
-              [&](const SearchBudget& search) { return check(history.value(), search); });
+    const linearizability::Verdict result = until(
+        deadline.verdict, [&](const SearchBudget& search) { return check(*history, search); });
     LogVerdict verdict;
     verdict.judgement = result.judgement;
     verdict.path = name_of(result.path);
     verdict.steps = result.steps;
     verdict.is_out_of_time = deadline.has_passed();
     if (!result.undecided_keys.empty())
-        verdict.advice = advice_on(history.value(), result.undecided_keys.front());
+        verdict.advice = advice_on(*history, result.undecided_keys.front());
     for (const OperationId id : result.order) verdict.order.push_back(id.value - 1);
     if (result.violation || options.timeline_of == TimelineOf::everything)
-        verdict.timeline = timeline_of(history.value(), result);
+        verdict.timeline = timeline_of(*history, result);
     if (!result.violation) return verdict;
     verdict.is_core_minimal = result.violation->is_core_minimal;
     verdict.settled = result.violation->superseded_count;
-    verdict.failed_cas = failed_cas(history.value(), *result.violation);
+    verdict.failed_cas = failed_cas(*history, *result.violation);
     for (const OperationId id : result.violation->core) verdict.core.push_back(id.value - 1);
     for (const Edge& edge : result.violation->edges)
-        verdict.edges.push_back(edge_text(history.value(), edge));
+        verdict.edges.push_back(edge_text(*history, edge));
     // A core begins with the wrong answer.
-    const Operation& culprit = history.value().operations()[verdict.core.front()];
+    const Operation& culprit = history->operations()[verdict.core.front()];
     verdict.hint = hint_at_failed_write(log, model, verdict.core.front(), deadline);
     // If nobody gave an initial value, the store may not have been empty when recording began.
     if (!log.initial && verdict.hint.empty())
@@ -179,7 +178,7 @@ Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOpt
     for (const auto& [name, judge] : judges) {
         if (model != name) continue;
         Result<LogVerdict> verdict = judge(log, options);
-        if (verdict) verdict.value().model = model;
+        if (verdict) verdict->model = model;
         return verdict;
     }
     if (const std::string refusal = unsupported_model_text(model); !refusal.empty())
@@ -196,7 +195,7 @@ Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
     if (const std::optional<Log> plain =
             log.model.empty() ? as_plain_operations(log) : std::nullopt) {
         Result<LogVerdict> verdict = judge_named(*plain, "kv", options);
-        if (!verdict || verdict.value().judgement == Judgement::ok) return verdict;
+        if (!verdict || verdict->judgement == Judgement::ok) return verdict;
         std::optional<LogVerdict> list_verdict = judge_lists(log);
         if (!list_verdict) return verdict;
         list_verdict->model = "kv";
@@ -204,7 +203,7 @@ Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
     }
     const Result<std::string> model = suggested_model(log);
     if (!model) return model.errors();
-    return judge_named(log, model.value(), options);
+    return judge_named(log, *model, options);
 }
 
 }  // namespace
@@ -222,10 +221,10 @@ Result<LogVerdict> judge_log(const Log& log, const std::string& model,
     Result<LogVerdict> verdict =
         model.empty() ? judge_unnamed(log, options) : judge_named(log, model, options);
     if (!verdict) return log.located(verdict.errors().front());
-    Timeline& timeline = verdict.value().timeline;
+    Timeline& timeline = verdict->timeline;
     timeline.title = log.file;
     if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
-    if (verdict.value().judgement == Judgement::undecided)
+    if (verdict->judgement == Judgement::undecided)
         timeline.sentence = "undecided within the budget";
     return verdict;
 }
@@ -259,7 +258,7 @@ constexpr std::array<UnsupportedWorkload, 8> unsupported_workloads = {{
 
 // Returns true if every value is [key value].
 bool has_keys_in_values(const Log& log) {
-    return std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& operation) {
+    return std::ranges::all_of(log.operations, [](const Logged& operation) {
         return !operation.has_key && (operation.argument.is_list_of(2) || operation.f == "cas");
     });
 }
@@ -326,9 +325,7 @@ Result<std::string> model_of_store(const Log& log, StoreModel model) {
     const bool may_be_other = log.format != Format::json_lines && log.format != Format::etcd_report;
     const Logged* read = may_be_other && !log.initial ? read_of_collection(log) : nullptr;
     if (read == nullptr) return std::string(model_name);
-    const bool appends =
-        std::any_of(log.operations.begin(), log.operations.end(),
-                    [](const Logged& operation) { return operation.f == "append"; });
+    const bool appends = std::ranges::contains(log.operations, "append", &Logged::f);
     // A bank's read returns a map of its accounts, and only a list is appended to.
     const char* workload = appends ? "list" : "set";
     if (last_of_pair(read->result).kind == Datum::Kind::map) workload = "bank";

@@ -31,11 +31,10 @@ std::string label_of(const Logged& logged) {
 void show_only(const Cause& cause, LogVerdict& verdict) {
     const std::vector<std::size_t>& shown = cause.answers;
     if (cause.is_whole) verdict.core.clear();
-    std::erase_if(verdict.core, [&](std::size_t index) {
-        return std::find(shown.begin(), shown.end(), index) != shown.end();
-    });
+    std::erase_if(verdict.core,
+                  [&](std::size_t index) { return std::ranges::contains(shown, index); });
     verdict.settled = verdict.core.size();
-    verdict.core.insert(verdict.core.begin(), shown.begin(), shown.end());
+    verdict.core.insert_range(verdict.core.begin(), shown);
 }
 
 // Returns a bar for each operation.
@@ -122,7 +121,7 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     if (!initial) return initial.errors();
     const Deadline deadline(options.budget);
     const ModelVerdict found = until(deadline.verdict, [&](const SearchBudget& search) {
-        return check_model<Model>(operations.value(), search, initial.value());
+        return check_model<Model>(*operations, search, *initial);
     });
     LogVerdict verdict;
     verdict.judgement = found.judgement;
@@ -142,7 +141,7 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     const Logged& culprit = log.operations[verdict.core.front()];
     explain(log, cause_of, deadline, verdict);
     mark_core(verdict);
-    if (!log.initial) verdict.hint = hint_at_start<Model>(operations.value(), culprit, deadline);
+    if (!log.initial) verdict.hint = hint_at_start<Model>(*operations, culprit, deadline);
     return verdict;
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -21,7 +22,7 @@ constexpr std::array<const char*, 4> kinds_of_omissions = {"line", "operation", 
                                                            "assumption"};
 
 const char* kind_of(const Omission& omission) {
-    return kinds_of_omissions[static_cast<std::size_t>(omission.kind)];
+    return kinds_of_omissions[std::to_underlying(omission.kind)];
 }
 
 std::uint64_t count_of_kind(const Log& log, std::string_view kind) {
@@ -62,7 +63,7 @@ std::string count_text(const Log& log, Ignored::Kind kind) {
 }  // namespace
 
 bool is_named_in(const std::vector<std::string>& names, const Omission& omission) {
-    return std::any_of(names.begin(), names.end(), [&omission](const std::string& name) {
+    return std::ranges::any_of(names, [&omission](const std::string& name) {
         const auto is = [&name](std::string_view known) {
             return name == known || name == ':' + std::string(known);
         };
@@ -83,8 +84,8 @@ Result<std::vector<std::string>> remove_ignored_operations(Log& log,
         };
         if (is_known_operation(kind) || other_writes.contains(' ' + kind + ' ')) {
             // The name may also be that of a field, such as memcached's token "cas".
-            if (std::any_of(log.omissions.all().begin(), log.omissions.all().end(), is_named) ||
-                std::none_of(log.operations.begin(), log.operations.end(), is_of_kind))
+            if (std::ranges::any_of(log.omissions.all(), is_named) ||
+                std::ranges::none_of(log.operations, is_of_kind))
                 continue;
             return about("--ignore", fmt::format("the verdict on {} depends on '{}'; name only "
                                                  "unknown operations that change nothing",
@@ -143,7 +144,7 @@ nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>&
         ignored[fmt::format("{}s", kind)] = count_of_kind(log, kind);
     ignored["first"] = nlohmann::ordered_json::array();
     for (const Omission& omission : log.omissions.all()) {
-        const bool matters = std::any_of(doubts.begin(), doubts.end(), [&](const Omission& doubt) {
+        const bool matters = std::ranges::any_of(doubts, [&](const Omission& doubt) {
             return doubt.name == omission.name && doubt.doubt == omission.doubt;
         });
         ignored["first"].push_back({{"kind", kind_of(omission)},

@@ -153,7 +153,7 @@ class ReplyJudge {
         std::vector<StatedValue> replies;
         const auto [first, end] = log_.replies_to_writes.equal_range(log_.operations[index].number);
         for (auto reply = first; reply != end; ++reply)
-            if (std::count(ignore_.begin(), ignore_.end(), reply->second.field) == 0)
+            if (!std::ranges::contains(ignore_, reply->second.field))
                 replies.push_back(reply->second);
         return replies;
     }
@@ -241,7 +241,7 @@ std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& o
     if (verdict.judgement != Judgement::ok) return doubts_about_outcomes(log);
     Result<History> history = store_history(log, *model);
     if (!history) return {};  // it has transactions
-    const ReplyJudge judge(log, options, std::move(history.value()), verdict);
+    const ReplyJudge judge(log, options, std::move(*history), verdict);
     RolesOfReplies roles;
     std::map<SortOfReply, StatedValue> blanks;
     if (!options.is_exact) blanks = judge.blank_sorts();

@@ -63,14 +63,14 @@ std::vector<Bar> bars_near_violation(const Timeline& timeline) {
         return bar.from < center ? center - bar.from : bar.from - center;
     };
     std::vector<Bar> bars = timeline.bars;
-    std::stable_sort(bars.begin(), bars.end(), [&](const Bar& a, const Bar& b) {
+    std::ranges::stable_sort(bars, [&](const Bar& a, const Bar& b) {
         const bool a_matters = a.part != Bar::Part::bystander;
         const bool b_matters = b.part != Bar::Part::bystander;
         if (a_matters != b_matters) return a_matters;
         return distance(a) < distance(b);
     });
     if (bars.size() > most_bars) bars.resize(most_bars);
-    std::sort(bars.begin(), bars.end(), [](const Bar& a, const Bar& b) { return a.from < b.from; });
+    std::ranges::sort(bars, {}, &Bar::from);
     return bars;
 }
 
@@ -90,7 +90,7 @@ class Chart {
             margin_ =
                 std::max(margin_, letter_width * (std::min(bar.lane.size(), longest_label) + 2));
         }
-        std::sort(moments_.begin(), moments_.end());
+        std::ranges::sort(moments_);
         rows == Rows::lanes ? lay_out_lanes() : lay_out_operations();
     }
 
@@ -147,7 +147,7 @@ class Chart {
 
     Position event_width() const { return kind_ == Rows::operations ? 2 * narrow : narrow; }
     std::size_t x_of(Position at) const {
-        const auto found = std::lower_bound(moments_.begin(), moments_.end(), at);
+        const auto found = std::ranges::lower_bound(moments_, at);
         return margin_ + event_width() * static_cast<std::size_t>(found - moments_.begin());
     }
     static std::size_t y_of(std::size_t row) { return row * row_height + row_height; }
@@ -169,7 +169,7 @@ class Chart {
         return fmt::format(
             "<g class=\"{}{}\"{}><title>{} {}</title><rect x=\"{}\" y=\"{}\" width=\"{}\""
             " height=\"20\" rx=\"3\"/></g>\n",
-            classes[static_cast<std::size_t>(bar.part)], bar.to == never_returned ? " open" : "",
+            classes[std::to_underlying(bar.part)], bar.to == never_returned ? " open" : "",
             is_goal ? " id=\"culprit\"" : "", as_html(bar.lane), as_html(bar.label), x,
             y_of(row_of_[i]), std::max<std::size_t>(end_of(bar) - x, narrow / 2));
     }

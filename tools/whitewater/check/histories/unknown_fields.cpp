@@ -47,8 +47,7 @@ bool marks_violating_operation(const Log& log, const UnknownField& field,
         return field.values[log.operations[i].number] != 0;
     };
     return values.size() > 1 && values.size() <= most_values &&
-           (field.is_boolean || values.contains(0)) &&
-           std::any_of(verdict.core.begin(), verdict.core.end(), has_field);
+           (field.is_boolean || values.contains(0)) && std::ranges::any_of(verdict.core, has_field);
 }
 
 // Numbers the events without gaps, so that a small part takes little time.
@@ -84,9 +83,9 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
         const bool was_rewritten = model == "kv" && part.operations[0].f == "txn";
         const Result<LogVerdict> verdict =
             judge_log(part, was_rewritten ? "" : model, deadline.rest(), TimelineOf::violations);
-        if (!verdict || verdict.value().judgement == Judgement::not_linearizable)
+        if (!verdict || verdict->judgement == Judgement::not_linearizable)
             return Judgement::not_linearizable;
-        if (verdict.value().judgement == Judgement::undecided) worst = Judgement::undecided;
+        if (verdict->judgement == Judgement::undecided) worst = Judgement::undecided;
     }
     return worst;
 }
@@ -112,9 +111,9 @@ bool may_describe_writes(const Log& log, const UnknownField& field) {
     }
     if (of_writes.empty()) return false;
     if (field.is_boolean) return of_all.size() > 1;
-    return of_all.contains(0) ||
-           std::any_of(of_writes.begin(), of_writes.end(),
-                       [&written](std::uint32_t value) { return written.contains(value); });
+    return of_all.contains(0) || std::ranges::any_of(of_writes, [&written](std::uint32_t value) {
+               return written.contains(value);
+           });
 }
 
 // Say a read has its answer in "got":7, so that it seems to have found nothing. That can cause a
@@ -126,7 +125,7 @@ bool may_be_result(const Log& log, const UnknownField& field, const LogVerdict& 
     };
     return field.is_in_empty_read && !field.is_in_full_read && !field.is_boolean &&
            (verdict.judgement == linearizability::Judgement::not_linearizable ||
-            std::none_of(log.operations.begin(), log.operations.end(), shows_value));
+            std::ranges::none_of(log.operations, shows_value));
 }
 
 bool is_answered_read(const Logged& operation) {
@@ -176,8 +175,7 @@ std::optional<Log> with_answers_from(const UnknownField& field, const Log& log) 
     };
     const bool is_plausible =
         lead_of_repeats > 0 ||
-        (2 * blanks <= answers.size() &&
-         !std::all_of(log.operations.begin(), log.operations.end(), is_like_read));
+        (2 * blanks <= answers.size() && !std::ranges::all_of(log.operations, is_like_read));
     if (answers.empty() || !is_plausible) return std::nullopt;
     Log other = log;
     for (const auto& [index, answer] : answers) other.operations[index].result = answer;
@@ -233,7 +231,7 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
     // Without its field, all operations have the client 0. Splitting by client hides a stale read.
     const auto has_client = [](const Logged& operation) { return operation.process != 0; };
     if (fails && when_split != verdict.judgement &&
-        std::none_of(log.operations.begin(), log.operations.end(), has_client))
+        std::ranges::none_of(log.operations, has_client))
         meanings.back() = {"may be the client, or a part of the key",
                            "--field client=NAME\n--field group=NAME"};
     // A reply can't excuse a violation, but it may be what the field means.

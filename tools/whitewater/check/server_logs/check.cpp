@@ -64,8 +64,7 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
 
 std::vector<IgnoredInLogs> doubts_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     std::vector<IgnoredInLogs> doubts = logs.doubts;
-    if (!judged.findings.is_empty())
-        doubts.insert(doubts.end(), logs.false_alarm_risks.begin(), logs.false_alarm_risks.end());
+    if (!judged.findings.is_empty()) doubts.append_range(logs.false_alarm_risks);
     return doubts;
 }
 

@@ -41,7 +41,7 @@ class VerdictBuilder {
     explicit VerdictBuilder(const ServerLogs& logs) : logs_(logs) {}
 
     // Counts a comparison of two things that could have differed.
-    void count(raft::Check check) { ++verdict_.comparisons[static_cast<std::size_t>(check)]; }
+    void count(raft::Check check) { ++verdict_.comparisons[std::to_underlying(check)]; }
     // Use the variants of the safety checks. In the violation, node N is ServerLogs::servers[N -
     // 1].
     void add(raft::Check check, const char* variant, Involved involved, std::string sentence) {
@@ -269,7 +269,7 @@ void Agreement::add_leadership(const ServerEvent& elected, Index base, Index las
 
 void Agreement::finish() {
     find_needed_entries();
-    std::sort(appends_.begin(), appends_.end());
+    std::ranges::sort(appends_);
     for (const Leadership& leadership : leaderships_) leader_completeness(leadership);
 }
 
@@ -282,7 +282,7 @@ void Agreement::find_needed_entries() {
     std::vector<std::pair<Term, Index>> commits;
     for (const auto& [index, committed] : committed_)
         if (committed.entry.term != Term{}) commits.emplace_back(committed.by, index);
-    std::sort(commits.begin(), commits.end());
+    std::ranges::sort(commits);
     std::multimap<Term, Leadership*> by_term;
     for (Leadership& leadership : leaderships_)
         by_term.emplace(leadership.elected->term, &leadership);
@@ -309,7 +309,7 @@ void Agreement::leader_completeness(const Leadership& leader) {
     // finish() has sorted `appends_` by server, index, and order, so the wanted append is right
     // before `end`. It exists, because the leader appended every index after `base` up to `last`.
     const Append end{leader.elected->server, committed.entry.index, leader.appends, Term{}};
-    const Append& latest = *std::prev(std::lower_bound(appends_.begin(), appends_.end(), end));
+    const Append& latest = *std::prev(std::ranges::lower_bound(appends_, end));
     const EntryId own{std::get<Term>(latest), committed.entry.index};
     if (own.term == Term{}) return;  // the term of the leader's entry is unknown
     verdict_.count(Check::leader_completeness);
@@ -496,9 +496,7 @@ raft::EvidenceSet missing_evidence(const ServerLogs& logs) {
          {std::pair(LogKind::leader, Evidence::roles), std::pair(LogKind::vote, Evidence::votes),
           std::pair(LogKind::append, Evidence::log), std::pair(LogKind::commit, Evidence::commits),
           std::pair(LogKind::apply, Evidence::states)}) {
-        const bool is_there =
-            std::any_of(logs.events.begin(), logs.events.end(),
-                        [wanted = kind](const ServerEvent& e) { return e.kind == wanted; });
+        const bool is_there = std::ranges::contains(logs.events, kind, &ServerEvent::kind);
         if (!is_there) missing.insert(evidence);
     }
     return missing;
@@ -506,8 +504,7 @@ raft::EvidenceSet missing_evidence(const ServerLogs& logs) {
 
 // Returns why a check that compared nothing could not be done.
 std::string reason_for(Check check, raft::EvidenceSet missing) {
-    if (std::find(possible.begin(), possible.end(), check) == possible.end())
-        return std::string(beyond_server_logs);
+    if (!std::ranges::contains(possible, check)) return std::string(beyond_server_logs);
     const raft::EvidenceSet lacked = raft::lacked_by(check, missing);
     return lacked.is_empty() ? "there was nothing to compare" : raft::reason_for({check, lacked});
 }
@@ -529,10 +526,9 @@ ServerLogVerdict judge_server_logs(const ServerLogs& logs, raft::Gravity fail_on
     for (auto& [id, server] : servers) server.end_leadership();
     for (Agreement& group : groups) group.finish();
     ServerLogVerdict& verdict = builder.verdict();
-    const auto logged =
-        std::count_if(logs.servers.begin(), logs.servers.end(),
-                      [](const LoggedServer& each) { return each.file.has_value(); });
-    if (logged < 2) verdict.comparisons[static_cast<std::size_t>(Check::election_safety)] = 0;
+    const auto logged = std::ranges::count_if(
+        logs.servers, [](const LoggedServer& each) { return each.file.has_value(); });
+    if (logged < 2) verdict.comparisons[std::to_underlying(Check::election_safety)] = 0;
     const raft::EvidenceSet missing = missing_evidence(logs);
     for (std::size_t i = 0; i < raft::check_count; ++i) {
         const auto check = static_cast<Check>(i);

@@ -34,10 +34,10 @@ Verdict verdict_of(const scenarios::Judgement& judged) {
 // counts with the present options.
 bool was_found_again(const Finding& reported, const scenarios::Judgement& judged) {
     const auto is_same = [&](const Finding& found) { return found.name == reported.name; };
-    return std::any_of(judged.findings.begin(), judged.findings.end(), is_same) ||
-           std::any_of(judged.advice.begin(), judged.advice.end(), is_same) ||
-           std::any_of(judged.excused.begin(), judged.excused.end(),
-                       [&](const auto& excused) { return is_same(excused.finding); });
+    return std::ranges::any_of(judged.findings, is_same) ||
+           std::ranges::any_of(judged.advice, is_same) ||
+           std::ranges::any_of(judged.excused,
+                               [&](const auto& excused) { return is_same(excused.finding); });
 }
 
 // Completes the checkers' findings, so that the trace gets the verdict of its run. No event shows
@@ -70,7 +70,7 @@ std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace,
     std::vector<scenarios::Exemption> list;
     scenarios::exempt_void(trace, list);
     exempt_skipped(judged.skipped, list);
-    list.insert(list.end(), judged.known.begin(), judged.known.end());
+    list.append_range(judged.known);
     return list;
 }
 
@@ -90,7 +90,7 @@ std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
     if (trace.records.size() > scenarios::most_events_explained_unasked) return {};
     const Result<scenarios::Judgement> judged =
         scenarios::judge(trace, file, scenarios::ExplainMode::with_explanation);
-    return judged ? cause_lines(judged.value().explanation, trace) : "";
+    return judged ? cause_lines(judged->explanation, trace) : "";
 }
 
 // Prints the verdict on a trace for people: vacuous, failed with its findings and their cause, or
@@ -179,13 +179,13 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
         report_errors(judged.errors());
         return Verdict::usage;
     }
-    judge_as_run(trace, judged.value());
-    report_refuted_steps(judged.value().explanation, file);
+    judge_as_run(trace, *judged);
+    report_refuted_steps(judged->explanation, file);
     if (format == ResultFormat::json)
-        print_json(trace, file, judged.value());
+        print_json(trace, file, *judged);
     else
-        print_text(trace, file, judged.value());
-    return verdict_of(judged.value());
+        print_text(trace, file, *judged);
+    return verdict_of(*judged);
 }
 
 }  // namespace whitewater::tools

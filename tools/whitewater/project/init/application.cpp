@@ -93,7 +93,7 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
         const Result<std::string> text =
             changed_copy(source, {{"{library}", quoted_library}, {"{module}", go_module()}});
         if (!text) return text.errors();
-        project.files.emplace_back(name, text.value());
+        project.files.emplace_back(name, *text);
     }
     std::error_code none;
     if (!fs::exists("whitewater/.gitignore", none))
@@ -106,8 +106,8 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
 // The project gets a copy of the package, so that its CI needs nothing but `go test`.
 Result<NewProject> project_for_go_fsm(const GoPackages& packages) {
     if (go_module().empty()) return missing_go_module();
-    const auto found = std::find_if(packages.begin(), packages.end(),
-                                    [](const auto& entry) { return !entry.second.fsm.empty(); });
+    const auto found =
+        std::ranges::find_if(packages, [](const auto& entry) { return !entry.second.fsm.empty(); });
     if (found == packages.end())
         return about("--kind", "no type of this module has the method Apply(*raft.Log)");
     const GoPackage& package = found->second;
@@ -127,7 +127,7 @@ Result<NewProject> project_for_go_fsm(const GoPackages& packages) {
             source,
             {{"{module}", go_module()}, {"{package}", package.name}, {"{type}", package.fsm}});
         if (!text) return text.errors();
-        project.files.emplace_back(name, text.value());
+        project.files.emplace_back(name, *text);
     }
     return project;
 }

@@ -80,7 +80,7 @@ std::optional<RaftDependency> raft_imported_by(const GoPackages& packages) {
 
 std::optional<RaftDependency> raft_used_in(const std::string& language) {
     std::vector<fs::path> files = paths_in_project();
-    std::sort(files.begin(), files.end());
+    std::ranges::sort(files);
     for (const fs::path& file : files) {
         if (has_any(file.native(), {"/bench", "/test/", "/tests/"})) continue;
         std::optional<RaftDependency> dependency;

@@ -122,7 +122,7 @@ GoPackages read_go_packages() {
 }
 
 bool has_stepping_raft(const GoPackages& packages) {
-    return std::any_of(packages.begin(), packages.end(), [](const auto& entry) {
+    return std::ranges::any_of(packages, [](const auto& entry) {
         const GoPackage& package = entry.second;
         return package.implements_raft && package.has_step_method && !package.raft_has_goroutines;
     });

@@ -37,7 +37,7 @@ Result<std::vector<Language>> read_languages(SkeletonKind kind) {
     const Result<Bytes> text = read_file(file);
     if (!text) return text.errors();
     try {
-        const auto table = scenarios::parse_json(as_text(ByteView(text.value())));
+        const auto table = scenarios::parse_json(as_text(ByteView(*text)));
         std::vector<Language> languages;
         for (const auto& item : table.items()) {
             nlohmann::ordered_json row = item.value();
@@ -75,9 +75,8 @@ const Language* language_of_project(const std::vector<Language>& languages) {
         for (const std::string& marker : language.markers)
             if (fs::exists(marker, none)) has_marker = true;
         for (const std::string& ending : language.endings)
-            sources += std::count_if(paths.begin(), paths.end(), [&](const auto& path) {
-                return path.native().ends_with(ending);
-            });
+            sources += std::ranges::count_if(
+                paths, [&](const auto& path) { return path.native().ends_with(ending); });
         const std::pair score{has_marker, sources};
         if (score <= highest) continue;  // the earlier language wins a tie
         highest = score;
@@ -96,11 +95,10 @@ std::string folder_of_lab() {
         if (path.filename() != "raft.go") continue;
         const Result<Bytes> file = read_file(path, 1 << 20);
         // Many Rafts have a raft.go, but only the lab's imports the course's package labrpc.
-        if (!file || as_text(ByteView(file.value())).find("labrpc\"") == std::string_view::npos)
-            continue;
+        if (!file || !as_text(ByteView(*file)).contains("labrpc\"")) continue;
         const fs::path name = path.parent_path().filename();
         const bool has_name_of_course = name == "raft" || name == "raft1";
-        best = std::max(best, {has_name_of_course, file.value().size(), path.parent_path()});
+        best = std::max(best, {has_name_of_course, file->size(), path.parent_path()});
     }
     return std::get<fs::path>(best).lexically_normal();
 }
@@ -109,13 +107,13 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
     const Result<std::vector<Language>> languages = read_languages(kind);
     if (!languages) return languages.errors();
     std::vector<std::string> choices;
-    for (const Language& language : languages.value()) {
+    for (const Language& language : *languages) {
         if (language.name == name) return language;
         choices.push_back(language.name);
     }
     if (!name.empty())
         return about("--language", fmt::format("{} is none of {}", name, fmt::join(choices, ", ")));
-    if (const Language* found = language_of_project(languages.value())) return *found;
+    if (const Language* found = language_of_project(*languages)) return *found;
     return about("whitewater init",
                  fmt::format("this folder has no sources in a language with a skeleton. Go to the "
                              "top of your project, or pass --language with one of {}. For any "
@@ -128,7 +126,7 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
 Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
     const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
     if (!bytes) return bytes.errors();
-    std::string text(as_text(ByteView(bytes.value())));
+    std::string text(as_text(ByteView(*bytes)));
     for (const auto& [old, with] : changes) text = replace_all(text, old, with);
     return text;
 }
@@ -136,10 +134,10 @@ Result<std::string> changed_copy(const fs::path& source, const TextPairs& change
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
     const Result<std::string> raft = changed_copy("skeletons/" + kind + ".toml.in", values);
     if (!raft) return raft.errors();
-    values.emplace_back("{raft}", raft.value());
+    values.emplace_back("{raft}", *raft);
     const Result<std::string> text = changed_copy("skeletons/whitewater.toml.in", values);
     if (!text) return text.errors();
-    project.files.emplace_back("whitewater.toml", text.value());
+    project.files.emplace_back("whitewater.toml", *text);
     return project;
 }
 

@@ -35,8 +35,8 @@ bool is_checkout_of(const LibraryManifest& library) {
     std::error_code none;
     return go_module() == library.library ||
            (!library.checkout.empty() &&
-            std::all_of(library.checkout.begin(), library.checkout.end(),
-                        [&](const std::string& file) { return fs::exists(file, none); }));
+            std::ranges::all_of(library.checkout,
+                                [&](const std::string& file) { return fs::exists(file, none); }));
 }
 
 // Returns a version that Go accepts for the module: v3.0.0 for example.com/raft/v3.
@@ -64,13 +64,13 @@ Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::st
                             {fork + " " + library.version, fork + " " + version},
                             {": \"" + library.version + '"', ": \"" + version + '"'}};
     TextPairs files;
-    for (const fs::path source : entries.value()) {
+    for (const fs::path source : *entries) {
         const std::string ending = source.extension();
         if (ending != ".go" && ending != ".mod" && ending != ".sum" && ending != ".json") continue;
         // go.sum stays as it is, because its checksums are those of the original modules.
         const auto text = changed_copy(source, ending == ".sum" ? TextPairs{} : changes);
         if (!text) return text.errors();
-        files.emplace_back(folder / source.filename(), text.value());
+        files.emplace_back(folder / source.filename(), *text);
     }
     return files;
 }
@@ -100,7 +100,7 @@ Result<NewProject> project_for_checkout(const LibraryManifest& library) {
         adapter = own_adapter_folder;
         const Result<TextPairs> files = adapter_for_fork(library, own, adapter);
         if (!files) return files.errors();
-        project.files = files.value();
+        project.files = *files;
         project.about = fmt::format(
             "This is a fork of {} with another name, so it has its own copy of the adapter.",
             library.library);
@@ -135,8 +135,8 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     for (const auto& [name, source] : language.files_to_copy) {
         const Result<std::string> text = changed_copy(source, changes);
         if (!text) return text.errors();
-        if (text.value().find("{module}") != std::string::npos) return missing_go_module();
-        project.files.emplace_back(folder / name, language.opening + text.value());
+        if (text->contains("{module}")) return missing_go_module();
+        project.files.emplace_back(folder / name, language.opening + *text);
     }
     std::string ignored;
     for (const std::string& name : language.built) ignored += "/" + name + "\n";
@@ -171,8 +171,8 @@ Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kin
     const Result<Language> chosen = choose_language(language, kind);
     if (!chosen) return chosen.errors();
     if (kind == SkeletonKind::usual || kind == SkeletonKind::steps)
-        return project_with_skeleton(chosen.value());
-    if (chosen.value().name != "go")
+        return project_with_skeleton(*chosen);
+    if (chosen->name != "go")
         return about("--kind", fmt::format("these tests need a server in Go; for another language, "
                                            "read {}/services.md",
                                            installed_folder("docs").string()));
@@ -211,10 +211,10 @@ Result<NewProject> project_for_sources(const Language& language) {
 Result<std::optional<LibraryManifest>> recognize_library() {
     const Result<std::vector<std::string>> names = shipped_libraries();
     if (!names) return names.errors();
-    for (const std::string& name : names.value()) {
+    for (const std::string& name : *names) {
         const Result<LibraryManifest> library = manifest_of(name);
         if (!library) return library.errors();
-        if (is_checkout_of(library.value())) return std::optional(library.value());
+        if (is_checkout_of(*library)) return std::optional(*library);
     }
     return std::optional<LibraryManifest>();
 }
@@ -223,11 +223,11 @@ Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) 
     if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
     const Result<std::optional<LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
-    if (library.value()) return project_for_checkout(*library.value());
+    if (*library) return project_for_checkout(**library);
     if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);
     const Result<Language> chosen = choose_language(language, kind);
     if (!chosen) return chosen.errors();
-    return project_for_sources(chosen.value());
+    return project_for_sources(*chosen);
 }
 
 }  // namespace whitewater::tools::init

@@ -36,7 +36,7 @@ std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& targe
     const Result<std::vector<std::string>> entries = entries_of(source);
     if (!entries) return entries.errors();
     std::error_code none;
-    for (const fs::path entry : entries.value()) {
+    for (const fs::path entry : *entries) {
         const fs::path name = entry.filename();
         if (!belongs_in_copy(name)) continue;
         if (fs::is_directory(entry, none)) {
@@ -46,7 +46,7 @@ std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& targe
         }
         const Result<Bytes> bytes = read_file(entry);
         if (!bytes) return bytes.errors();
-        std::string text(as_text(ByteView(bytes.value())));
+        std::string text(as_text(ByteView(*bytes)));
         if (name == "library.json") drop_command_of_kit(text);
         project.files.emplace_back(target / name, text);
         // Only the text is copied, so `init` has to make a script executable again.
@@ -77,7 +77,7 @@ Result<std::string> pointed_to_copy(const std::string& settings,
 Result<NewProject> project_with_copy(const std::string& settings) {
     const auto parsed = scenarios::parse_project(settings, scenarios::project_file);
     if (!parsed) return parsed.errors();
-    const scenarios::ProjectValue& raft = parsed.value().raft;
+    const scenarios::ProjectValue& raft = parsed->raft;
     if (!raft.text.starts_with('@'))
         return about(scenarios::project_file,
                      "it names no bundled adapter such as \"@etcd\", so there is nothing to copy");
@@ -95,9 +95,9 @@ Result<NewProject> project_with_copy(const std::string& settings) {
                        fmt::format("Port those files in {}.", own_adapter_folder),
                        "Commit that folder and whitewater.toml together with your change."},
         .guide = "libraries.md"};
-    const auto errors = add_copies(library.value().folder, own_adapter_folder, project);
+    const auto errors = add_copies(library->folder, own_adapter_folder, project);
     if (!errors.empty()) return errors;
-    project.files.emplace_back(scenarios::project_file, new_settings.value());
+    project.files.emplace_back(scenarios::project_file, *new_settings);
     return project;
 }
 
@@ -108,18 +108,18 @@ Result<NewProject> plan_own_adapter() {
     if (fs::exists(fs::symlink_status(scenarios::project_file, none))) {
         const Result<std::string> settings = scenarios::read_small_file(scenarios::project_file);
         if (!settings) return settings.errors();
-        return project_with_copy(settings.value());
+        return project_with_copy(*settings);
     }
     const Result<std::optional<LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
-    if (!library.value())
+    if (!*library)
         return about("--own-adapter",
                      "this folder has no whitewater.toml, and is not a checkout of a library that "
                      "'whitewater list --rafts' names; go to the top of your project");
     Result<NewProject> project = plan_project("", SkeletonKind::usual);
     if (!project) return project;
     // with_settings() has added whitewater.toml as the last file.
-    const TextPairs& files = project.value().files;
+    const TextPairs& files = project->files;
     const bool has_copy = files.size() > 1;  // a renamed Go module always gets one
     return has_copy ? project : project_with_copy(files.back().second);
 }

@@ -39,7 +39,7 @@ std::string source_text(const fs::path& file) {
     std::error_code none;
     if (!fs::is_regular_file(file, none)) return "";
     const Result<Bytes> bytes = read_file(file, 1 << 20);
-    return bytes ? std::string(as_text(ByteView(bytes.value()))) : "";
+    return bytes ? std::string(as_text(ByteView(*bytes))) : "";
 }
 
 }  // namespace whitewater::tools::init

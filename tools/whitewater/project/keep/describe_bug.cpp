@@ -42,11 +42,11 @@ Result<scenarios::Scenario> prepare(const std::string& folder, SimulationOptions
     if (auto errors = read_options_and_project(parsed, options); !errors.empty()) return errors;
     const Result<FailureFile> file = read_failure(folder, options.setup, std::nullopt);
     if (!file) return file.errors();
-    if (const auto error = adopt_options(parsed, file.value(), options)) return *error;
-    std::vector<scenarios::Scenario> runnable{file.value().scenario};
+    if (const auto error = adopt_options(parsed, *file, options)) return *error;
+    std::vector<scenarios::Scenario> runnable{file->scenario};
     if (choose_raft(parsed, options, runnable) || runnable.empty())
         return about(folder, "the project's Raft can't run it");
-    runnable.front().setup.seed = file.value().seeds.first;
+    runnable.front().setup.seed = file->seeds.first;
     return runnable.front();
 }
 
@@ -55,7 +55,7 @@ Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCau
     const Result<scenarios::Scenario> scenario = prepare(folder, options);
     if (!scenario) return scenario.errors();
     catch_interrupts();
-    const scenarios::RunResult original = result_in_new_process(scenario.value(), options);
+    const scenarios::RunResult original = result_in_new_process(*scenario, options);
     if (original.findings.empty() || !cause.symptoms.contains(symptom_in(original)))
         return about(folder, "it doesn't fail like this with the project's Raft");
 
@@ -68,9 +68,9 @@ Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCau
     };
     ProgressLine progress;
     WorkerFolderWriter writer(hurried, progress);
-    const auto shrunk = shrink_alone(
-        {scenario.value(), hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
-            return writer.shrink(scenario.value(), std::move(guard), time_to_shrink);
+    const auto shrunk =
+        shrink_alone({*scenario, hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
+            return writer.shrink(*scenario, std::move(guard), time_to_shrink);
         });
     progress.clear();
     const bool is_unfinished =
@@ -109,8 +109,8 @@ PortableFiles files_of_known_bug(const KeptExample& example, const KeepRequest& 
     }
     if (!shrunk && request.shrinks) {
         if (const Result<ShrunkExample> result = shrink_briefly(example.folder, cause)) {
-            files[failure_files::shrunk] = without_paths_in_comments(result.value().scenario);
-            shrunk = result.value().ingredients;
+            files[failure_files::shrunk] = without_paths_in_comments(result->scenario);
+            shrunk = result->ingredients;
         } else if (!is_interrupted()) {
             print_err("warning: cannot shrink {}: {}\n", example.folder,
                       result.errors().front().message);
@@ -178,9 +178,9 @@ std::string old_version_in_project(const FailureFolder& folder, const scenarios:
     namespace fs = std::filesystem;
     const Result<SavedVerdict> saved = read_verdict(folder);
     if (!saved) return {};
-    const std::string& name = saved.value().source.upgrade_from;
-    const Result<std::string> directory = directory_of(saved.value(), folder.path());
-    const fs::path path = fs::path(directory ? directory.value() : ".") / name;
+    const std::string& name = saved->source.upgrade_from;
+    const Result<std::string> directory = directory_of(*saved, folder.path());
+    const fs::path path = fs::path(directory ? *directory : ".") / name;
     std::error_code ignored;
     if (name.empty() || !fs::exists(path, ignored)) return name;
     return fs::proximate(path, project.path_of("."), ignored);

@@ -70,7 +70,7 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
                                             const std::string& folder, const KeepRequest& request) {
     Result<std::string> text = scenarios::read_small_file(project.file);
     if (!text) return text;
-    std::string& toml = text.value();
+    std::string& toml = *text;
     const std::string path = fs::proximate(folder, project.path_of("."));
     std::vector<std::string> lines{"", "[[known]]", "failure = " + toml_text(path),
                                    "reason  = " + toml_text(request.reason)};
@@ -88,7 +88,7 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
 void remove_unfinished(const std::string& parent) {
     const Result<std::vector<std::string>> entries = entries_of(parent);
     if (!entries) return;
-    for (const fs::path path : entries.value()) {
+    for (const fs::path path : *entries) {
         const std::string name = path.filename();
         const bool is_unfinished =
             name.starts_with(unfinished_prefix) &&
@@ -107,8 +107,8 @@ bool write_folder(const std::string& parent, const fs::path& folder, const Porta
     const auto write = [&](const auto& file) {
         return write_file(unfinished / "failure" / file.first, file.second);
     };
-    const bool is_written = !error && write_file(unfinished / ".gitignore", "*\n") &&
-                            std::all_of(files.begin(), files.end(), write);
+    const bool is_written =
+        !error && write_file(unfinished / ".gitignore", "*\n") && std::ranges::all_of(files, write);
     if (is_written) fs::rename(unfinished / "failure", folder, error);
     if (error)
         print_unwritten(fmt::format("cannot write {}: {}", folder.string(), error.message()));
@@ -118,7 +118,7 @@ bool write_folder(const std::string& parent, const fs::path& folder, const Porta
 
 // Writes those of the files that the folder lacks. Returns false, and says why, if that fails.
 bool add_missing(const FailureFolder& folder, const PortableFiles& files) {
-    return std::all_of(files.begin(), files.end(), [&folder](const auto& file) {
+    return std::ranges::all_of(files, [&folder](const auto& file) {
         return folder.has(file.first) || write_file(folder.file(file.first), file.second);
     });
 }
@@ -127,8 +127,7 @@ bool add_missing(const FailureFolder& folder, const PortableFiles& files) {
 
 std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent) {
     std::string name = common_name(finding);
-    std::replace_if(
-        name.begin(), name.end(), [](char c) { return c < 'a' || c > 'z'; }, '-');
+    std::ranges::replace_if(name, [](char c) { return c < 'a' || c > 'z'; }, '-');
     return (fs::path(parent) / name).lexically_normal();
 }
 
@@ -142,10 +141,10 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     // A property or a state machine is code in the user's unit test, which `whitewater test`
     // doesn't run.
     if (const Result<SavedVerdict> saved = read_verdict(FailureFolder(request.folder)))
-        if (const auto error = error_for_property(saved.value(), request.folder)) return {*error};
-    for (const scenarios::Scenario& form : example.value().forms)
+        if (const auto error = error_for_property(*saved, request.folder)) return {*error};
+    for (const scenarios::Scenario& form : example->forms)
         if (form.setup.application) return scenarios::missing_features(form);
-    if (example.value().raft.empty() && !raft_of(project).is_empty())
+    if (example->raft.empty() && !raft_of(project).is_empty())
         return {
             about(request.folder,
                   "this is a failure of Whitewater's own Raft, but the project has another one")};
@@ -154,8 +153,8 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
     remove_unfinished(parent);
-    const KeptCopy copy = copy_of(example.value(), kept_failures.value());
-    const std::string usual = folder_named_after(example.value().finding, parent);
+    const KeptCopy copy = copy_of(*example, *kept_failures);
+    const std::string usual = folder_named_after(example->finding, parent);
     std::string home;  // the folder of the kept failure that gets this example
     if (copy.failure != nullptr)
         home = copy.failure->folder;
@@ -163,9 +162,9 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         home = first_unused_path(usual, usual + "-");
     else
         home = parent + "/" + request.name;
-    const auto earlier = std::find_if(kept_failures.value().begin(), kept_failures.value().end(),
-                                      [&home](const auto& kept) { return kept.folder == home; });
-    const bool is_known = earlier != kept_failures.value().end() && earlier->entry;
+    const auto earlier = std::ranges::find_if(
+        *kept_failures, [&home](const auto& kept) { return kept.folder == home; });
+    const bool is_known = earlier != kept_failures->end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
     // Prepare the entry before copying anything, so that a mistake leaves the project unchanged.
     const Result<std::string> text =
@@ -174,7 +173,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
 
     const bool describes_bug = adds_entry || (is_known && copy.failure == nullptr);
     const PortableFiles of_bug =
-        describes_bug ? files_of_known_bug(example.value(), request) : PortableFiles();
+        describes_bug ? files_of_known_bug(*example, request) : PortableFiles();
     if (is_interrupted()) return {};
 
     if (copy.failure == nullptr) {
@@ -182,9 +181,9 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         const std::string folder = first_unused_path(home, home + "/");
         Result<PortableFiles> files = portable_files(request.folder, project, folder);
         if (!files) return files.errors();
-        files.value().insert(of_bug.begin(), of_bug.end());
+        files->insert_range(of_bug);
         // A failed write has already printed why, and has made the exit code nonzero.
-        if (!write_folder(parent, folder, files.value())) return {};
+        if (!write_folder(parent, folder, *files)) return {};
         print_out("kept {} as {}\n", request.folder, folder);
     } else {
         if (!add_missing(FailureFolder(copy.example->folder), of_bug)) return {};
@@ -195,7 +194,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
         print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");
-    else if (write_file(project.file, text.value()))
+    else if (write_file(project.file, *text))
         print_out("added it to {} as known\n", project.file);
     return {};
 }

@@ -40,8 +40,8 @@ bool is_calm_id(const std::string& id) {
 
 bool waits_for_timer(const RunResult& pilot) {
     return scenarios::has_reached_a_limit(pilot) ||
-           std::any_of(pilot.findings.begin(), pilot.findings.end(),
-                       [](const auto& finding) { return is_calm_id(finding.id); });
+           std::ranges::any_of(pilot.findings,
+                               [](const auto& finding) { return is_calm_id(finding.id); });
 }
 
 // The base, with a finding for each check that it was excused from. Say that its leader changed, so
@@ -136,15 +136,13 @@ class CalmComparison {
     scenarios::Scenario scenario_of(const RunId& run) const {
         if (run.scenario != of_pilots) return calm_scenario(run.seed, swarm_);
         scenarios::Scenario pilot = plain_calm_scenario(swarm_);
-        pilot.setup.options.insert(pilots_[run.seed].begin(), pilots_[run.seed].end());
+        pilot.setup.options.insert_range(pilots_[run.seed]);
         return pilot;
     }
 
     Trials trials_with(const std::shared_ptr<Guest>& version) {
         return {version,
-                [this](const RunId& run) {
-                    return OriginalRun{scenario_of(run), options_};
-                },
+                [this](const RunId& run) { return OriginalRun{scenario_of(run), options_}; },
                 options_, [this] { show_progress_(done_); }};
     }
 
@@ -177,8 +175,7 @@ class CalmComparison {
         const auto rank = [](const Suspect* suspect) {
             return std::pair(suspect->attribution != is_new, suspect->events);
         };
-        std::stable_sort(suspects.begin(), suspects.end(),
-                         [&](const Suspect* a, const Suspect* b) { return rank(a) < rank(b); });
+        std::ranges::stable_sort(suspects, {}, rank);
         for (const Suspect* suspect : suspects) {
             const bool counts = suspect->attribution == is_new ||
                                 (suspect->attribution == unattributed && !is_calm_id(suspect->id));

@@ -42,13 +42,12 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
         const Suspect& other = keyed.second.suspect;
         return other.id == suspect.id && other.attribution == Attribution::old;
     };
-    if (std::any_of(classifier_.compared().begin(), classifier_.compared().end(),
-                    is_old_one_like_it))
+    if (std::ranges::any_of(classifier_.compared(), is_old_one_like_it))
         notes.push_back(
             fmt::format("The change may only expose a pre-existing bug, because {} fails like this "
                         "in other runs.",
                         plan_.name_of_base()));
-    entry.notes.insert(entry.notes.begin(), notes.begin(), notes.end());
+    entry.notes.insert_range(entry.notes.begin(), notes);
 }
 
 std::vector<ListedFailure> ChangeSummary::list_excused() {
@@ -71,8 +70,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     const auto rank = [](const SuspectedFailure* compared) {
         return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
     };
-    const auto& [example, suspect, bugs] = **std::min_element(
-        failures.begin(), failures.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    const auto& [example, suspect, bugs] = **std::ranges::min_element(failures, {}, rank);
     ListedFailure entry{.status = ListedFailure::Status::old,
                         .finding = example.finding,
                         .runs = failures.size(),
@@ -208,7 +206,7 @@ void ChangeSummary::add_effects(Digest& digest) const {
             fmt::format("the base {} can't be built, so any commit since {} may have caused what "
                         "is new or fixed",
                         plan_.base.in_place_of, plan_.base.name));
-    digest.notes.insert(digest.notes.begin(), notes.begin(), notes.end());
+    digest.notes.insert_range(digest.notes.begin(), notes);
 
     // A file that git ignores may still make a difference.
     if (plan_.base.is_unchanged_head && failed_runs().altered == 0 &&

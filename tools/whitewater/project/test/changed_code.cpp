@@ -148,7 +148,7 @@ std::vector<std::string> code_lines_of(std::string_view text) {
         std::string token(text.substr(0, std::max({comment, literal, std::size_t{1}})));
         text.remove_prefix(token.size());
         if (comment > 0) std::erase_if(token, [](char c) { return c != '\n'; });
-        if (literal > 0) std::replace_if(token.begin(), token.end(), depth_change_by, '?');
+        if (literal > 0) std::ranges::replace_if(token, depth_change_by, '?');
         code += token;
     }
     return split_at_each(code, '\n');

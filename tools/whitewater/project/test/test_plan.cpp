@@ -142,7 +142,7 @@ class TestPlanner {
             if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, ignored))
                 errors_.push_back(name.mistake("there is no such file or folder"));
             else if (const auto found = checked(find_scenarios({name.text}), name))
-                files.insert(files.end(), found->begin(), found->end());
+                files.append_range(*found);
         }
         if (errors_.empty()) take(load_scenarios(files, plan_.options.setup), plan_.scenarios);
     }
@@ -175,8 +175,7 @@ class TestPlanner {
                 errors_.push_back(name.mistake(fmt::format(
                     "{}: {}", bugs.errors().front().place.file, bugs.errors().front().message)));
             else if (!names_raft(parsed_))
-                plan_.known_bugs.insert(plan_.known_bugs.end(), bugs.value().begin(),
-                                        bugs.value().end());
+                plan_.known_bugs.append_range(*bugs);
         }
     }
 
@@ -271,7 +270,7 @@ class TestPlanner {
                               fmt::format("kept failures can upgrade from at most {} versions",
                                           most_versions))};
             const auto opened = guest_upgraded_from(name, plan_.options);
-            if (opened) plan_.kept_upgrades[name] = opened.value();
+            if (opened) plan_.kept_upgrades[name] = *opened;
             if (!opened) why_missing_[name] = opened.errors().front().message;
         }
         if (why_missing_.contains(name)) return {};
@@ -362,7 +361,7 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
-    left_out.insert(left_out.begin(), plan.why_untried.begin(), plan.why_untried.end());
+    left_out.insert_range(left_out.begin(), plan.why_untried);
     // Each random scenario has clients, which a student's Raft serves only from part B on.
     const Guest* guest = plan.options.guest.get();
     if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)

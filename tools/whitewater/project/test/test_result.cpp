@@ -95,11 +95,9 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
         if (!difference.empty()) notes.insert(notes.begin(), difference);
         change.explain_new(example, entries[i]);
     }
-    for (const ListedFailure& entry : listed_kept(known, pipeline.summary().plan()))
-        entries.push_back(entry);
-    for (const ListedFailure& entry : listed_sightings(listed_bugs, pipeline.summary()))
-        entries.push_back(entry);
-    for (const ListedFailure& entry : change.list_excused()) entries.push_back(entry);
+    entries.append_range(listed_kept(known, pipeline.summary().plan()));
+    entries.append_range(listed_sightings(listed_bugs, pipeline.summary()));
+    entries.append_range(change.list_excused());
     if (!causes.empty()) return;  // the test fails already
     if (const auto objection = change.objection_to_inconclusive())
         pipeline.summary().add_problem(*objection);
@@ -114,7 +112,7 @@ void suggest_base(const TestPlan& plan, Digest& digest) {
     const auto needs_attention = [](const ListedFailure& failure) {
         return failure.runs > 0 && failure.needs_attention();
     };
-    if (std::none_of(digest.failures.begin(), digest.failures.end(), needs_attention)) return;
+    if (std::ranges::none_of(digest.failures, needs_attention)) return;
     if (guest == nullptr || plan.has_fresh_seeds || scenarios::is_course_lab(guest->raft())) return;
     (plan.release.empty() ? digest.reminders : digest.notes)
         .emplace_back("to fail only on what a change introduces, add a base, such as --base HEAD^");
@@ -144,7 +142,7 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
     for (const auto& [id, sentence] : now.worse_than(*plan.baseline))
         lines.push_back("worse  " + sentence);
     if (lines.empty()) lines.push_back(fmt::format("advice: no worse than in {}", baseline_file));
-    digest.notes.insert(digest.notes.begin(), lines.begin(), lines.end());
+    digest.notes.insert_range(digest.notes.begin(), lines);
 }
 
 // Turns a campaign's summary into that of a test: each remaining failure is new, and the totals

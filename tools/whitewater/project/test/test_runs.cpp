@@ -272,7 +272,7 @@ std::shared_ptr<Guest> TestRuns::open_release() {
         title_of_base_ = test_.library + " " + version;
         auto release = Guest::build(test_.release, {version}, test_.options.terms);
         if (release) release = release.value()->upgraded_like(*test_.options.guest);
-        if (release) return release.value();
+        if (release) return *release;
         if (test_.options.is_interrupted()) return nullptr;
         reason = release.errors().front().message;
     }
@@ -384,10 +384,9 @@ void TestRuns::object_to_fixed_bugs() {
 // whether it is new in the base, by the usual comparison with the versions swapped.
 std::string TestRuns::evidence_from_base(const KeptFailure& kept) {
     if (test_.options.base == nullptr) return {};
-    const auto rerun =
-        std::find_if(kept_reruns_.begin(), kept_reruns_.end(), [&](const auto& entry) {
-            return &test_.kept[entry.first.scenario - first_kept_] == &kept;
-        });
+    const auto rerun = std::ranges::find_if(kept_reruns_, [&](const auto& entry) {
+        return &test_.kept[entry.first.scenario - first_kept_] == &kept;
+    });
     if (rerun == kept_reruns_.end()) return {};
     const KeptExample& example = *rerun->second.second;
     const auto report = [&] { show_progress(1, kept.folder); };

@@ -41,7 +41,7 @@ Result<CountingBuild> build_library_for_counting(const SimulationOptions& option
         .version = source.version, .checkout = source.checkout, .has_coverage = true};
     const Result<std::shared_ptr<Guest>> guest = Guest::build(source.file, request, options.terms);
     if (!guest) return guest.errors();
-    return CountingBuild{guest.value(), *guest.value()->built()};
+    return CountingBuild{*guest, *guest.value()->built()};
 }
 
 bool names_absolute_path_in(const fs::path& folder, const scenarios::Project& project) {
@@ -77,7 +77,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
         return about(project.file, "whitewater.toml has an absolute path");
     const std::string language = language_of_adapter(tested);
     const auto has_language = [&](const ChangedFile& file) { return file.language == language; };
-    if (std::none_of(files.begin(), files.end(), has_language))
+    if (std::ranges::none_of(files, has_language))
         return about(project.file, "this kind of adapter can't count the changed code");
 
     const fs::path builder = installed_folder("guests") / "coverage/builder";
@@ -100,7 +100,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     fs::remove(link);
     if (!tested.is_program()) fs::create_symlink(raft_of(project).file, link);
     copy->mark_whole();
-    return CountingBuild{guest.value(), {LibraryManifest{"", copy->folder(), builder}, link}, copy};
+    return CountingBuild{*guest, {LibraryManifest{"", copy->folder(), builder}, link}, copy};
 }
 
 struct ChangeCoverage {
@@ -111,8 +111,7 @@ struct ChangeCoverage {
 
     std::size_t uncalled() const {
         const auto is_uncalled = [](const auto& function) { return !function.was_called; };
-        return static_cast<std::size_t>(
-            std::count_if(unreached.begin(), unreached.end(), is_uncalled));
+        return static_cast<std::size_t>(std::ranges::count_if(unreached, is_uncalled));
     }
 };
 
@@ -164,7 +163,7 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
         const Result<std::vector<CoveredFunction>> functions =
             read_coverage(build.adapter, counters);
         if (!functions) return functions.errors();
-        const std::vector<CoveredFunction> changed = changed_functions(files, functions.value());
+        const std::vector<CoveredFunction> changed = changed_functions(files, *functions);
         coverage.changed = changed.size();
         coverage.unreached.clear();
         for (const CoveredFunction& function : changed) {
@@ -231,9 +230,9 @@ std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scr
     if (files.empty()) return {};
     const Result<CountingBuild> build = build_for_counting(plan, files);
     if (!build) return build.errors().front().message;
-    const Result<ChangeCoverage> coverage = count_reached(build.value(), files, runs, counters);
+    const Result<ChangeCoverage> coverage = count_reached(*build, files, runs, counters);
     if (!coverage) return coverage.errors().front().message;
-    add_to_digest(coverage.value(), digest);
+    add_to_digest(*coverage, digest);
     return {};
 }
 

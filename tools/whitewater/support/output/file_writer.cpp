@@ -81,7 +81,7 @@ void FileWriter::fail(std::string_view where) {
 }
 
 void FileWriter::open() {
-    struct stat old {};
+    struct stat old{};
     if (const int number = descriptor_named(name_); number >= 0) {
         std::fflush(nullptr);  // what was printed before comes first
         descriptor_ = ::fcntl(number, F_DUPFD_CLOEXEC, 0);
@@ -209,7 +209,7 @@ namespace {
 constexpr std::array ending_signals = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
 
 bool ends_program(int signal) {
-    struct sigaction action {};
+    struct sigaction action{};
     return ::sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_DFL;
 }
 
@@ -229,7 +229,7 @@ HeldSignals::~HeldSignals() {
 bool HeldSignals::will_end_program() const {
     sigset_t pending;
     if (::sigpending(&pending) != 0) return false;
-    return std::any_of(ending_signals.begin(), ending_signals.end(), [&](int signal) {
+    return std::ranges::any_of(ending_signals, [&](int signal) {
         return sigismember(&pending, signal) == 1 && sigismember(&before_, signal) == 0 &&
                ends_program(signal);
     });

@@ -46,8 +46,8 @@ void write(std::FILE* to, std::string_view text, int& error) {
 
 // Returns true if all characters are ASCII and harmless, as nearly always.
 bool is_plain(std::string_view text) {
-    return std::all_of(text.begin(), text.end(),
-                       [](char c) { return (c >= ' ' && c < '\x7F') || c == '\n' || c == '\t'; });
+    return std::ranges::all_of(
+        text, [](char c) { return (c >= ' ' && c < '\x7F') || c == '\n' || c == '\t'; });
 }
 
 // The colors come last, so they are the only escape codes in the output.

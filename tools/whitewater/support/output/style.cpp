@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <utility>
 
 namespace whitewater::tools {
 
@@ -111,7 +112,7 @@ std::string painted(std::string_view text, Style style) {
     // In the order of Style.
     constexpr std::array codes = {"", "1;31", "1;32", "35", "1", "2", "36"};
     if (style == Style::plain || text.empty()) return std::string(text);
-    return fmt::format("\033[{}m{}\033[0m", codes[static_cast<std::size_t>(style)], text);
+    return fmt::format("\033[{}m{}\033[0m", codes[std::to_underlying(style)], text);
 }
 
 // Colors a line of output by how it begins, so the code that prints needs no styles. Besides the

@@ -162,7 +162,7 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width) {
 std::vector<std::string> without_lines(std::vector<std::string> lines,
                                        const std::vector<std::string>& others) {
     for (const std::string& other : others)
-        if (const auto found = std::find(lines.begin(), lines.end(), other); found != lines.end())
+        if (const auto found = std::ranges::find(lines, other); found != lines.end())
             lines.erase(found);
     return lines;
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "kv/linearizability/history/probe_table.hpp"
@@ -59,7 +60,7 @@ std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const Event
         if (!is_paired[record.seq - 1])
             pairs.push_back({record.time, 0, static_cast<std::uint32_t>(record.seq)});
     b_by_name = {};  // frees its memory before the sort needs more
-    std::stable_sort(pairs.begin(), pairs.end(), [](const EventPair& left, const EventPair& right) {
+    std::ranges::stable_sort(pairs, [](const EventPair& left, const EventPair& right) {
         return left.time != right.time ? left.time < right.time : left.order() < right.order();
     });
     return pairs;
@@ -308,7 +309,7 @@ struct KindIdentity {
 KindIdentity identity_of_kind(std::string_view kind, std::size_t number) {
     if (kind.empty()) return {&any_other, number};
     for (const Identity& each : identities)
-        if (std::find(each.kinds.begin(), each.kinds.end(), kind) != each.kinds.end())
+        if (std::ranges::contains(each.kinds, kind))
             return {&each, hash_text(each.alias.empty() ? kind : each.alias)};
     return {&any_other, hash_text(kind)};
 }
@@ -371,12 +372,12 @@ class EventNamer {
             const std::uint64_t copy = record.kind == Kind::deliver ? record.b : ended;
             return combine(combine(hash_text("end"), result_.names[record.msg - 1]), copy);
         }
-        const KindIdentity& row = rows_[static_cast<std::size_t>(record.kind)];
+        const KindIdentity& row = rows_[std::to_underlying(record.kind)];
         return fold(row.hash, record, text, row.identity->by);
     }
 
     std::uint64_t content_of(const Record& record, std::string_view text) {
-        const KindIdentity& row = rows_[static_cast<std::size_t>(record.kind)];
+        const KindIdentity& row = rows_[std::to_underlying(record.kind)];
         std::uint32_t parts = ~(row.identity->by | row.identity->noise | cause_part);
         if (ends_earlier_message(record)) parts = ~std::uint32_t{cause_part};
         if (record.kind == Kind::deliver && ends_earlier_message(record))
@@ -413,7 +414,7 @@ class EventNamer {
             hash = combine(hash, record.cause == 0 ? 0 : result_.names[record.cause - 1]);
         if ((parts & details_part) != 0)
             for (const sim::Detail& detail : trace_.details_of(record.seq))
-                hash = combine(combine(hash, static_cast<std::uint8_t>(detail.key)),
+                hash = combine(combine(hash, std::to_underlying(detail.key)),
                                value(names_.of(detail.key).words, detail.value));
         if ((parts & text_part) != 0 && !text.empty()) hash = hash_text(text, hash);
         return hash;

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/base/text.hpp"
@@ -160,7 +161,7 @@ class ComparisonFormatter {
         for (std::size_t i = first + 1; i < comparison_.differences.size(); ++i) {
             const Difference& each = comparison_.differences[i];
             if (each.root != 0) continue;
-            ++counts[event_of(each).node][static_cast<std::size_t>(each.kind)];
+            ++counts[event_of(each).node][std::to_underlying(each.kind)];
             ++all;
             if (is_notable(each)) notable.push_back(&each);
         }

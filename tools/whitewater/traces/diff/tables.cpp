@@ -51,7 +51,7 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     column(kind.b, record.b);
     const std::string text = printable(run.trace.text_of(seq));
     // Skip a text that is empty, or that the row "in words" already shows.
-    if (run.describe(seq).find(text) == std::string::npos) fields.emplace_back("text", text);
+    if (!run.describe(seq).contains(text)) fields.emplace_back("text", text);
     for (const sim::Fact& fact : run.trace.facts) {
         if (fact.seq != seq) continue;
         const scenarios::FactWords words = run.formatter.describe(fact);
@@ -83,7 +83,7 @@ std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
     std::vector<std::string> names;
     for (const auto* fields : {&in_a, &in_b})
         for (const auto& [name, value] : *fields)
-            if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+            if (!std::ranges::contains(names, name)) names.push_back(name);
     std::size_t name_width = 0;
     std::size_t value_width = std::string_view("not in A").size();
     for (const std::string& name : names) {
@@ -108,7 +108,7 @@ std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
         rows.back() += "  " + value_b;
     }
     const auto has_star = [](const std::string& row) { return row.starts_with('*'); };
-    if (!difference.is_in_both() || std::any_of(rows.begin(), rows.end(), has_star)) return rows;
+    if (!difference.is_in_both() || std::ranges::any_of(rows, has_star)) return rows;
     return {fmt::format("{}; 'whitewater trace --to jsonl' shows how the events {} and {} differ",
                         a.describe(difference.a), difference.a, difference.b)};
 }

@@ -81,11 +81,11 @@ TEST(CommittedConfiguration, ACandidateThatLosesItsVoteMayFinishOnlyThatElection
     h.use(n3, n3_learns, 2);
     h.sync(n3);
     h.request(n3, MessageKind::request_vote, 2);
-    EXPECT_EQ(h.failures().find("committed_configuration"), std::string::npos) << h.failures();
+    EXPECT_FALSE(h.failures().contains("committed_configuration")) << h.failures();
     h.term(n3, 3);
     h.sync(n3);
     h.request(n3, MessageKind::request_vote, 3);
-    EXPECT_NE(h.failures().find("committed_configuration.no_vote"), std::string::npos);
+    EXPECT_TRUE(h.failures().contains("committed_configuration.no_vote"));
 }
 
 TEST(CommittedConfiguration, AnElectionCountsIfItsRequestPrecedesTheStatus) {

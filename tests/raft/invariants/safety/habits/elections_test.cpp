@@ -255,7 +255,7 @@ TEST(PersistedBeforeSent, NamesTheOptionIfTheMessageLeftBeforeABlockingSave) {
         }
         ASSERT_EQ(h.safety.findings().all().size(), 3U);
         for (const Violation& violation : h.safety.findings().all())
-            EXPECT_EQ(violation.sentence.find("--saves-first") != std::string::npos, precedes_save);
+            EXPECT_EQ(violation.sentence.contains("--saves-first"), precedes_save);
     }
 }
 

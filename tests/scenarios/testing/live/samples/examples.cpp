@@ -87,7 +87,7 @@ TEST(Raft, ClientsReadTheirOwnAppends) {
             if (!op.ok() || op.is_added_by_whitewater) continue;
             if (op.kind == Operation::Kind::append) last_append[op.client] = op.argument;
             if (op.kind != Operation::Kind::get) continue;
-            ASSERT_NE(op.value.value_or("").find(last_append[op.client]), std::string::npos);
+            ASSERT_TRUE(op.value.value_or("").contains(last_append[op.client]));
         }
     });
 }

@@ -46,8 +46,8 @@ TEST(ServiceTime, EachWayToReadTheWallClockFailsAtTheFirstCall) {
 }
 
 TEST(ServiceTime, EachFieldOfTheDateMatters) {
-    for (int std::tm::*const field : {&std::tm::tm_min, &std::tm::tm_hour, &std::tm::tm_mday,
-                                      &std::tm::tm_wday, &std::tm::tm_mon}) {
+    for (int std::tm::* const field : {&std::tm::tm_min, &std::tm::tm_hour, &std::tm::tm_mday,
+                                       &std::tm::tm_wday, &std::tm::tm_mon}) {
         const auto read = [field] {
             const std::time_t now = std::time(nullptr);
             return std::gmtime(&now)->*field * std::int64_t{86'400};

@@ -67,7 +67,7 @@ PROBE(duplicates_share_flags) {
 }
 
 PROBE(fstat_of_socket_and_pipe) {
-    struct stat status {};
+    struct stat status{};
     seen.result(fstat(new_socket(), &status));
     seen.fact(S_ISSOCK(status.st_mode));
     seen.result(fstat(Pipe().reader, &status));

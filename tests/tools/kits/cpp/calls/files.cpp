@@ -68,7 +68,7 @@ PROBE(path_errors) {
     seen.result(access("plain", 8));
     seen.result(access(std::string(300, 'x').c_str(), F_OK));
     seen.result(access(std::string(5'000, '/').c_str(), F_OK));
-    struct stat status {};
+    struct stat status{};
     seen.result(fstatat(AT_FDCWD, "", &status, AT_EMPTY_PATH));
     seen.result(fstatat(AT_FDCWD, "plain", &status, 1));
 }
@@ -98,7 +98,7 @@ PROBE(positions_and_sizes) {
     seen.result(lseek(file, 0, SEEK_CUR));
     seen.text(content_of("sized"));
     seen.result(write(open("sized", O_RDONLY), "x", 1));
-    struct stat status {};
+    struct stat status{};
     seen.result(stat("sized", &status));
     seen.result(status.st_size);
     seen.result(status.st_mode);

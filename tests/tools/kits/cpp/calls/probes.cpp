@@ -74,7 +74,7 @@ std::string content_of(const char* path) {
 }
 
 struct stat status_of(int descriptor) {
-    struct stat status {};
+    struct stat status{};
     fstat(descriptor, &status);
     return status;
 }

@@ -72,7 +72,7 @@ PROBE(blocked_broken_pipe) {
 
 PROBE(signal_to_itself) {
     handled_signals = 0;
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = count_signal;
     action.sa_flags = SA_RESETHAND;
     seen.result(sigaction(SIGUSR1, &action, nullptr));

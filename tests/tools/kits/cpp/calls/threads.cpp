@@ -247,8 +247,7 @@ PROBE(own_stack) {
     pthread_attr_setstack(&attributes, stack.data(), stack.size());
     pthread_t thread;
     void* frame = nullptr;
-    pthread_create(
-        &thread, &attributes, [](void*) { return __builtin_frame_address(0); }, nullptr);
+    pthread_create(&thread, &attributes, [](void*) { return __builtin_frame_address(0); }, nullptr);
     pthread_join(thread, &frame);
     seen.fact(frame > stack.data() && frame < &stack.back());
 }

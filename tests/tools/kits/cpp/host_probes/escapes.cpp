@@ -41,10 +41,10 @@ void make_harmless_calls() {
 
     // A handler that blocks all signals makes a system call, too.
     static sigjmp_buf after_handler;
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = [](int) { siglongjmp(after_handler, 1); };
     action.sa_mask = all;
-    struct sigaction earlier {};
+    struct sigaction earlier{};
     sigaction(SIGILL, &action, &earlier);
     if (sigsetjmp(after_handler, 1) == 0) __builtin_trap();
     sigaction(SIGILL, &earlier, nullptr);

@@ -23,7 +23,7 @@ std::string safe_output(Command command, const Words& words) {
     for (const std::string& word : words) called += printable(word) + " ";
     for (const std::string& text : {result.out, result.err}) {
         EXPECT_EQ(printable_lines(text), text) << called;
-        EXPECT_EQ(text.find("\nPASSED"), std::string::npos) << called;
+        EXPECT_FALSE(text.contains("\nPASSED")) << called;
     }
     return result.out + result.err;
 }
@@ -55,7 +55,7 @@ TEST(Escapes, ProtectFromForeignTraces) {
     };
     const auto texts = {&sim::Trace::version, &sim::Trace::raft, &sim::Trace::verdict,
                         &sim::Trace::scenario, &sim::Trace::scenario_file};
-    for (std::string sim::Trace::*const text : texts)
+    for (std::string sim::Trace::* const text : texts)
         expect_safe([&](sim::Trace& changed) { changed.*text += hostile; });
     expect_safe([](sim::Trace& changed) { changed.verdict = "safety: " + hostile + ": x"; });
     expect_safe([](sim::Trace& changed) { changed.known.push_back(hostile); });
@@ -116,14 +116,13 @@ TEST(Escapes, ProtectFromArguments) {
 TEST(Escapes, ProtectFromCommentsAndKeepCommandsUsable) {
     const std::string commented = file_of("comment", std::string(lossy_run) + "# \x1B[2J\n");
     for (const Command command : {run_command, format_command})
-        EXPECT_NE(safe_output(command, {commented}).find("comment has a control character"),
-                  std::string::npos);
+        EXPECT_TRUE(safe_output(command, {commented}).contains("comment has a control character"));
     safe_output(list_command, {file_of("listed", "# \x1B[2J\nheal\n")});
     const std::string failing =
         file_of("it's\x1B.scenario", "nodes 3\nawait leader within 5s\nexpect leaders = 2\n");
     const std::string output = safe_output(run_command, {failing});
-    EXPECT_NE(output.find("it\\'s\\x1b.scenario' --seed 1"), std::string::npos) << output;
-    EXPECT_NE(output.find("reproduce with\n  whitewater run $'"), std::string::npos) << output;
+    EXPECT_TRUE(output.contains("it\\'s\\x1b.scenario' --seed 1")) << output;
+    EXPECT_TRUE(output.contains("reproduce with\n  whitewater run $'")) << output;
 }
 
 TEST(Escapes, KeepJsonValid) {

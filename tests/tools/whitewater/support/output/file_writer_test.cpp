@@ -53,8 +53,7 @@ TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
                 break;
             }
             EXPECT_EQ(result.code, 74) << one.file << ", call " << n;
-            EXPECT_NE(result.err.find("cannot write " + one.file + ": "), std::string::npos)
-                << result.err;
+            EXPECT_TRUE(result.err.contains("cannot write " + one.file + ": ")) << result.err;
             // After the last call, which syncs the folder, the new file is in place.
             EXPECT_TRUE(text == one.old_text || text == new_text) << one.file << ", call " << n;
             EXPECT_EQ(files.leftovers(one), std::vector<std::string>()) << one.file;
@@ -88,8 +87,7 @@ TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
         bool is_over = false;
         for (int n = 1; n < most_calls && !is_over; ++n) {
             files.prepare(one);
-            status_of(
-                one, n, [] { ::raise(SIGKILL); }, is_over);
+            status_of(one, n, [] { ::raise(SIGKILL); }, is_over);
             const std::string text = without_times(one.file);
             EXPECT_TRUE(text == one.old_text || text == new_text) << one.file << ", call " << n;
         }
@@ -102,8 +100,7 @@ TEST(FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
     bool is_over = false;
     for (int n = 1; n < most_calls; ++n) {
         files.prepare(one);
-        const int status = status_of(
-            one, n, [] { ::raise(SIGTERM); }, is_over);
+        const int status = status_of(one, n, [] { ::raise(SIGTERM); }, is_over);
         if (is_over) break;
         EXPECT_TRUE(WIFSIGNALED(status) && WTERMSIG(status) == SIGTERM) << "call " << n;
         EXPECT_EQ(files.leftovers(one), std::vector<std::string>()) << "call " << n;

@@ -52,12 +52,11 @@ TEST(Interrupt, PrintsASummary) {
     for (const Words& more : {Words{}, Words{"--twice"}})
         for (const auto interrupt : interrupts) {
             Words words = {file, "--seeds", "1..1000000000"};
-            words.insert(words.end(), more.begin(), more.end());
+            words.append_range(more);
             const CommandResult result = interrupted(words, interrupt);
             EXPECT_EQ(result.code, 130) << result.out;
-            EXPECT_NE(result.out.find("interrupted; continue with --seeds "), std::string::npos)
-                << result.out;
-            EXPECT_NE(result.out.find("\ninterrupted  " + file), std::string::npos) << result.out;
+            EXPECT_TRUE(result.out.contains("interrupted; continue with --seeds ")) << result.out;
+            EXPECT_TRUE(result.out.contains("\ninterrupted  " + file)) << result.out;
         }
 }
 

@@ -121,7 +121,7 @@ long tell_usage(const SystemCall& call) {
 }
 
 long tell_memory(const SystemCall& call) {
-    struct sysinfo machine {};
+    struct sysinfo machine{};
     machine.mem_unit = 1;
     machine.totalram = 8UL << 30;
     machine.freeram = machine.totalram / 2;

@@ -39,7 +39,7 @@ DiskVolume::DiskVolume(const ww_start& start)
         const ww_file& file = start.files[i];
         std::shared_ptr<Inode>& inode = by_number[file.number];
         if (!inode) {
-            struct stat real {};
+            struct stat real{};
             checked_real_result(
                 call_kernel({SYS_newfstatat,
                              {real_folder_.number(), as_argument(file.path), as_argument(&real)}}));
@@ -219,7 +219,7 @@ void DiskVolume::note_change_of_name(const std::string& path) {
 struct statfs description_of_disk() {
     constexpr long blocks = (1L << 40) / block_size;
     constexpr long flags_are_valid = 0x20;  // without this, statvfs() would read /proc/mounts
-    struct statfs disk {};
+    struct statfs disk{};
     disk.f_type = EXT4_SUPER_MAGIC;
     disk.f_bsize = disk.f_frsize = block_size;
     disk.f_blocks = disk.f_files = disk.f_ffree = blocks;

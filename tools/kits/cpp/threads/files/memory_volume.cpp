@@ -47,7 +47,7 @@ class MemoryEntry final : public OwnEntry {
     }
 
     struct stat status_of_memory() const {
-        struct stat real {};
+        struct stat real{};
         call_kernel({SYS_fstat, {memory_.number(), as_argument(&real)}});
         return real;
     }

@@ -17,7 +17,7 @@ OwnEntry::OwnEntry(ino_t number, mode_t first_mode) : number_(number), mode_(fir
 struct stat OwnEntry::status() const {
     static const auto user = static_cast<uid_t>(call_kernel({SYS_geteuid}));
     static const auto group = static_cast<gid_t>(call_kernel({SYS_getegid}));
-    struct stat simulated {};
+    struct stat simulated{};
     simulated.st_ino = number_;
     simulated.st_mode = mode_;
     simulated.st_nlink = path().empty() ? 0 : 1;

@@ -49,7 +49,7 @@ class OwnEntry {
 
 struct PathEntry {
     long error = 0;  // such as -ENOENT
-    struct stat status {};
+    struct stat status{};
     std::shared_ptr<OwnEntry> own;  // null for a real one
 
     bool is_folder() const { return error == 0 && S_ISDIR(status.st_mode); }
