@@ -149,9 +149,8 @@ const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& 
     std::vector<const sim::TraceFinding*> found;
     for (const sim::TraceFinding& finding : trace.findings)
         if (finding.name == check) found.push_back(&finding);
-    std::ranges::stable_sort(found, [](const auto* a, const auto* b) {
-        return std::pair(a->event, a->gravity != "advice") <
-               std::pair(b->event, b->gravity != "advice");
+    std::ranges::stable_sort(found, {}, [](const auto* finding) {
+        return std::pair(finding->event, finding->gravity != "advice");
     });
     return violation.a >= 1 && violation.a <= found.size() ? found[violation.a - 1] : nullptr;
 }

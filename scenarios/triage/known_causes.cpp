@@ -124,8 +124,7 @@ std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) con
                            nearest->cause.rate.runs, nearest->cause.rate.total);
     // The lower the kind of an ingredient, the more it tells. Many runs have a mere circumstance by
     // chance.
-    const auto telling = std::ranges::min_element(
-        missing, [](auto& a, auto& b) { return kind_of_ingredient(a) < kind_of_ingredient(b); });
+    const auto telling = std::ranges::min_element(missing, {}, kind_of_ingredient);
     return fmt::format("Unlike {}, it happens without {}.", name, ingredient_words(*telling));
 }
 

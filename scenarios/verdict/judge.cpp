@@ -115,9 +115,8 @@ void list_known(RunResult& result) {
 // earlier gets the verdict "not linearizable", too. A store's finding goes before a violation that
 // only duplicates it, because it names the cause.
 void put_in_order(std::vector<Finding>& findings) {
-    std::ranges::stable_sort(findings, [](const Finding& a, const Finding& b) {
-        return raft::precedence_of(a.name) < raft::precedence_of(b.name);
-    });
+    std::ranges::stable_sort(
+        findings, {}, [](const Finding& finding) { return raft::precedence_of(finding.name); });
     // The sort has put the early warnings last, so all findings from here on are such warnings.
     const auto first_warning = std::ranges::find_if(
         findings, [](const Finding& finding) { return raft::is_early_warning(finding.name); });

@@ -35,8 +35,8 @@ class MismatchPlacer {
     void place_all() {
         std::vector<std::size_t> by_return(mismatches_.size());
         for (std::size_t i = 0; i < mismatches_.size(); ++i) by_return[i] = i;
-        std::ranges::sort(by_return, [&](std::size_t a, std::size_t b) {
-            return items_[mismatches_[a].item].returned < items_[mismatches_[b].item].returned;
+        std::ranges::sort(by_return, {}, [&](std::size_t index) {
+            return items_[mismatches_[index].item].returned;
         });
         std::size_t next = 0;
         std::size_t gap = 0;  // the remaining mismatches can't be before this gap

@@ -25,9 +25,8 @@ class Narrowing {
             if (is_answered(operation(ref.operation))) answers_.push_back(ref.operation);
             has_appends_ |= operation(ref.operation).request.kind == Kind::append;
         }
-        std::ranges::sort(answers_, [&](std::uint32_t a, std::uint32_t b) {
-            return operation(a).return_position < operation(b).return_position;
-        });
+        std::ranges::sort(answers_, {},
+                          [&](std::uint32_t answer) { return operation(answer).return_position; });
         bad_ = answers_.size();
     }
 

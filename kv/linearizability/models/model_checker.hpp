@@ -73,9 +73,7 @@ std::vector<std::vector<std::uint32_t>> split(
     const std::vector<ModelOperation<Model>>& operations) {
     std::vector<std::uint32_t> all(operations.size());
     std::iota(all.begin(), all.end(), 0U);
-    std::ranges::sort(all, [&](std::uint32_t a, std::uint32_t b) {
-        return operations[a].called < operations[b].called;
-    });
+    std::ranges::sort(all, {}, [&](std::uint32_t index) { return operations[index].called; });
     if constexpr (requires(const typename Model::Call& call) { Model::key(call); }) {
         std::map<std::string, std::vector<std::uint32_t>> by_key;
         for (const std::uint32_t i : all) by_key[Model::key(operations[i].call)].push_back(i);

@@ -191,9 +191,8 @@ class ModelSearch {
         for (std::uint32_t member = 0; member < size(); ++member)
             if (which == Which::all || answer(member) != nullptr) chosen.push_back(member);
         if (which == Which::answered)
-            std::ranges::sort(chosen, [&](std::uint32_t a, std::uint32_t b) {
-                return operation(a).returned < operation(b).returned;
-            });
+            std::ranges::sort(chosen, {},
+                              [&](std::uint32_t index) { return operation(index).returned; });
         return chosen;
     }
 
@@ -306,9 +305,8 @@ class CoreSearch {
     void run(ModelVerdict& bad) {
         for (const std::uint32_t i : members_)
             if (operations_[i].answer) answers_.push_back(i);
-        std::ranges::sort(answers_, [&](std::uint32_t a, std::uint32_t b) {
-            return operations_[a].returned < operations_[b].returned;
-        });
+        std::ranges::sort(answers_, {},
+                          [&](std::uint32_t index) { return operations_[index].returned; });
         forget_answers_after_first_wrong();
         forget_unneeded();
         bad.core.assign(answers_.rbegin(), answers_.rend());

@@ -52,9 +52,7 @@ class Uses {
     void sort_by_value() {
         for (Item item = history_.must_count; item < history_.items.size(); ++item)
             by_value_.push_back(item);
-        std::ranges::sort(by_value_, [&](Item a, Item b) {
-            return history_.items[a].writes < history_.items[b].writes;
-        });
+        std::ranges::sort(by_value_, {}, [&](Item item) { return history_.items[item].writes; });
     }
 
     // With appends, a value may also be needed for what it can become.

@@ -20,9 +20,7 @@ std::vector<std::uint32_t> musts_by_return(const KeyHistory& history, Which whic
         if (which == Which::all || (which == Which::readers && history.items[item].needs_value()) ||
             (which == Which::writers && history.items[item].writes_value()))
             musts.push_back(item);
-    std::ranges::sort(musts, [&](Item a, Item b) {
-        return history.items[a].returned < history.items[b].returned;
-    });
+    std::ranges::sort(musts, {}, [&](Item item) { return history.items[item].returned; });
     return musts;
 }
 

@@ -28,8 +28,7 @@ struct Demand::Numbering {
             if (slots[item.needs] == no_slot) texts.push_back(item.needs);
             slots[item.needs] = first_text;
         }
-        std::ranges::sort(texts,
-                          [&](ValueId a, ValueId b) { return values.text(a) < values.text(b); });
+        std::ranges::sort(texts, {}, [&](ValueId value) { return values.text(value); });
         for (std::size_t i = 0; i < texts.size(); ++i)
             slots[texts[i]] = first_text + static_cast<std::uint32_t>(i);
         slots[Values::none] = slot_of_none;

@@ -43,9 +43,8 @@ Lookahead::Lookahead(KeyHistory& history, const std::vector<std::uint32_t>& twin
         if (history.items[item].writes_value()) maybe_writers_.push_back(item);
         if (history.items[item].effect == Effect::swap) maybe_swaps_.push_back(item);
     }
-    std::ranges::sort(maybe_writers_, [&](Item a, Item b) {
-        return std::pair(history.items[a].writes, a) < std::pair(history.items[b].writes, b);
-    });
+    std::ranges::sort(maybe_writers_, {},
+                      [&](Item item) { return std::pair(history.items[item].writes, item); });
     offered_at_.resize(history.items.size());
     offered_in_.resize(history.items.size());
 }

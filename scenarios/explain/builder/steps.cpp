@@ -177,9 +177,8 @@ void Steps::add(Step::Importance importance, std::vector<Statement> statements) 
 std::vector<Step> Steps::in_order() const {
     std::vector<Step> sorted = steps_;
     // add() has merged the steps that are equal in both.
-    std::ranges::sort(sorted, [](const Step& a, const Step& b) {
-        return std::pair(a.seq(), a.topic()) < std::pair(b.seq(), b.topic());
-    });
+    std::ranges::sort(sorted, {},
+                      [](const Step& step) { return std::pair(step.seq(), step.topic()); });
     const auto part_of = [this](const Step& step) {
         return std::ranges::lower_bound(borders_, step.seq());
     };

@@ -98,9 +98,8 @@ bool EventContext::is_help_of_elect(const sim::Record& record) const {
 }
 
 bool has_ambiguous_entries(const sim::Trace& trace) {
-    return std::ranges::any_of(trace.findings, [](const auto& finding) {
-        return finding.id == "log_matching.different_contents";
-    });
+    return std::ranges::contains(trace.findings, "log_matching.different_contents",
+                                 &sim::TraceFinding::id);
 }
 
 }  // namespace whitewater::scenarios

@@ -144,8 +144,7 @@ Ingredients without_kind(Ingredients ingredients, IngredientKind kind) {
 }
 
 std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
-    return std::ranges::count_if(
-        ingredients, [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
+    return std::ranges::count(ingredients, kind, kind_of_ingredient);
 }
 
 std::string ingredient_words(std::string_view name) {

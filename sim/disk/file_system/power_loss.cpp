@@ -216,8 +216,8 @@ std::vector<FileSystemRecord::Loss> FileSystemRecord::lose_power(const CrashDraw
     std::vector<Pending> pending_changes = std::exchange(journal_, {});
     for (const auto& [number, inode] : inodes_)
         for (const auto& [position, page] : inode.pages) pending_changes.append_range(page.writes);
-    std::ranges::sort(pending_changes, [](const Pending& a, const Pending& b) {
-        return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
+    std::ranges::sort(pending_changes, {}, [](const Pending& pending) {
+        return std::pair(pending.event, pending.change.offset);
     });
     PowerLoss power_loss(*this, draw, pending_changes.size());
     std::vector<Loss> losses;

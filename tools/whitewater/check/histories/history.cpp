@@ -87,8 +87,7 @@ std::size_t columns() {
 }
 
 bool has_ending(const Log& log, linearizability::Ending ending) {
-    return std::ranges::any_of(log.operations,
-                               [ending](const auto& logged) { return logged.ending == ending; });
+    return std::ranges::contains(log.operations, ending, &Logged::ending);
 }
 
 // Names each operation by its line, and says what it is, because a line may have several.

@@ -162,8 +162,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         home = first_unused_path(usual, usual + "-");
     else
         home = parent + "/" + request.name;
-    const auto earlier = std::ranges::find_if(
-        *kept_failures, [&home](const auto& kept) { return kept.folder == home; });
+    const auto earlier = std::ranges::find(*kept_failures, home, &scenarios::KeptFailure::folder);
     const bool is_known = earlier != kept_failures->end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
     // Prepare the entry before copying anything, so that a mistake leaves the project unchanged.
