@@ -22,9 +22,7 @@ include_directories(SYSTEM ${CMAKE_BINARY_DIR}/include)
 add_compile_definitions(
   FMT_HEADER_ONLY FMT_STATIC_THOUSANDS_SEPARATOR=',' NDEBUG WHITEWATER_VERSION="${version}")
 # The module must not depend on the folder of the checkout.
-add_compile_options(-Os -msign-ext -fwasm-exceptions -ffile-prefix-map=${root}/=)
-# With -Os or -Oz, emscripten switches inlining off. That saves 1%, but long traces open 40% slower.
-add_compile_options(-finline-functions)
+add_compile_options(-Os -fwasm-exceptions -ffile-prefix-map=${root}/=)
 
 # The planted bugs: a program of this machine weaves them into copies of the sources.
 include(${root}/scenarios/bugs/weave/sources.cmake)
@@ -83,6 +81,11 @@ set(calls request run judge read part rest describe why export)
 list(TRANSFORM calls PREPEND _whitewater_)
 list(JOIN calls , calls)
 # Deep searches of the linearizability checker need the stack.
-target_link_options(whitewater PRIVATE -Os -fwasm-exceptions --no-entry -sSTANDALONE_WASM
-  -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=4GB -sTOTAL_STACK=4194304
+target_link_options(whitewater PRIVATE -O1 -fwasm-exceptions --no-entry -sSTANDALONE_WASM
+  -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=4GB -sSTACK_SIZE=4MB
   -sEXPORTED_FUNCTIONS=${calls})
+# Above -O1, emscripten would call wasm-opt itself, with options that conda-forge's older one lacks.
+add_custom_command(TARGET whitewater POST_BUILD
+  COMMAND ${WASM_OPT} --strip-target-features --post-emscripten -Os --low-memory-unused
+    --zero-filled-memory --pass-arg=directize-initial-contents-immutable
+    whitewater.wasm -o whitewater.wasm)
