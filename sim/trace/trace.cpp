@@ -61,8 +61,7 @@ Details Trace::details_of(Seq seq) const {
     const auto first =
         std::ranges::partition_point(details, [seq](const Detail& each) { return each.seq < seq; });
     const auto is_later = [seq](const Detail& each) { return each.seq > seq; };
-    const auto end = std::find_if(first, details.end(), is_later);
-    return first == end ? Details() : Details({&*first, static_cast<std::size_t>(end - first)});
+    return Details({first, std::find_if(first, details.end(), is_later)});
 }
 
 void Trace::add_details(Seq of, Details added) {

@@ -104,8 +104,7 @@ Bytes to_binary(const Trace& trace, std::uint64_t events_per_chunk) {
     BinaryRecording recording(events_per_chunk, initial_state(trace));
     auto fact = trace.facts.begin();
     auto text = trace.texts.begin();
-    const Detail* detail = trace.details.data();
-    const Detail* const details_end = detail + trace.details.size();
+    auto detail = trace.details.begin();
     const auto facts_of = [&](Seq seq) {
         for (; fact != trace.facts.end() && fact->seq == seq; ++fact) recording.on_fact(*fact);
     };
@@ -114,8 +113,8 @@ Bytes to_binary(const Trace& trace, std::uint64_t events_per_chunk) {
         recording.on_record(record, {});
         const bool has_text = text != trace.texts.end() && text->seq == record.seq;
         if (has_text) recording.on_text(record.seq, text++->text);
-        const Detail* const first = detail;
-        while (detail != details_end && detail->seq == record.seq) ++detail;
+        const auto first = detail;
+        while (detail != trace.details.end() && detail->seq == record.seq) ++detail;
         recording.on_details(Details({first, detail}));
         facts_of(record.seq);
     }
