@@ -34,29 +34,25 @@ bool lacks_address_sanitizer(const std::string& file) {
 // `object` is the loader's result for the file.
 Result<const ww_raft*> adapter_in(void* object, const std::string& file) {
     if (object == nullptr)
-        return Diagnostic{{"--raft"}, fmt::format("cannot load {}: {}", file, dlerror()), ""};
+        return about("--raft", fmt::format("cannot load {}: {}", file, dlerror()));
     const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
     if (adapter == nullptr)
-        return Diagnostic{
-            {"--raft"},
-            file + " has no function whitewater_raft(); in Rust, whitewater::export! defines it",
-            ""};
+        return about(
+            "--raft",
+            file + " has no function whitewater_raft(); in Rust, whitewater::export! defines it");
     const ww_raft* raft = adapter();
     if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
-        return Diagnostic{{"--raft"}, fmt::format("{}: {}", file, problem), ""};
+        return about("--raft", fmt::format("{}: {}", file, problem));
     if ((raft->needs & WW_NEEDS_NEW_PROCESS) != 0)
-        return Diagnostic{
-            {"--raft"},
-            file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command",
-            ""};
+        return about("--raft",
+                     file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command");
     // Version 1 can't declare WW_NEEDS_NEW_IDS, so the harness might break what its Raft relies on.
     if (raft->header_version == 1 && (raft->supports & WW_SUPPORTS_MEMBERSHIP) != 0)
-        return Diagnostic{
-            {"--raft"},
+        return about(
+            "--raft",
             file +
                 ": version 1 of whitewater.h is too old for changes of members; build it again, "
-                "with WW_NEEDS_NEW_IDS if a removed server can't return",
-            ""};
+                "with WW_NEEDS_NEW_IDS if a removed server can't return");
     return raft;
 }
 
@@ -64,12 +60,11 @@ Result<const ww_raft*> adapter_in(void* object, const std::string& file) {
 
 Result<const ww_raft*> load_shared_object(const std::string& file) {
     if (lacks_address_sanitizer(file))
-        return Diagnostic{
-            {"--raft"},
+        return about(
+            "--raft",
             file +
                 " was built with AddressSanitizer, which must be loaded first; set LD_PRELOAD=$(cc "
-                "-print-file-name=libasan.so) and ASAN_OPTIONS=detect_leaks=0",
-            ""};
+                "-print-file-name=libasan.so) and ASAN_OPTIONS=detect_leaks=0");
     return adapter_in(dlopen(path_for_loader(file).c_str(), RTLD_NOW | RTLD_LOCAL), file);
 }
 

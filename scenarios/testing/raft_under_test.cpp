@@ -138,11 +138,9 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
     const nlohmann::json answer =
         nlohmann::json::parse(scenarios::output_of_command(command).value_or(""), nullptr, false);
     if (!answer.is_object())
-        return Diagnostic{{file},
-                          fmt::format("cannot build its Raft, because '{}' has failed; see the "
-                                      "message above",
-                                      command),
-                          ""};
+        return about(file, fmt::format("cannot build its Raft, because '{}' has failed; see the "
+                                       "message above",
+                                       command));
     if (!source.command.empty()) source.command = answer.value("command", "");
     if (answer.contains("command")) std::signal(SIGPIPE, SIG_IGN);  // its end is a finding
     const Result<const ww_raft*> raft =

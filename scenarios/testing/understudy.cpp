@@ -14,6 +14,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <new>
+#include <ranges>
 #include <string_view>
 #include <utility>
 
@@ -73,8 +74,8 @@ int exit_code_of(pid_t child) {
 }
 
 void restore_earlier_actions() {
-    for (std::size_t i = 0; i < fatal_signals.size(); ++i)
-        ::sigaction(fatal_signals[i], &earlier_actions[i], nullptr);
+    for (const auto& [number, earlier] : std::views::zip(fatal_signals, earlier_actions))
+        ::sigaction(number, &earlier, nullptr);
 }
 
 std::optional<int> hand_over_once() {
@@ -137,8 +138,8 @@ Understudy::Understudy(const std::string& steps, const SearchIdentity& search)
     struct sigaction action{};
     action.sa_sigaction = on_fatal_signal;
     action.sa_flags = SA_SIGINFO | SA_ONSTACK;
-    for (std::size_t i = 0; i < fatal_signals.size(); ++i)
-        ::sigaction(fatal_signals[i], &action, &earlier_actions[i]);
+    for (auto&& [number, earlier] : std::views::zip(fatal_signals, earlier_actions))
+        ::sigaction(number, &action, &earlier);
 }
 
 Understudy::~Understudy() {

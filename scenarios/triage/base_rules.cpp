@@ -61,6 +61,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "raft/invariants/safety/findings.hpp"
@@ -146,8 +147,8 @@ void FailureClassifier::repeat_with_base() {
     base_->runs_waited = 0;
     base_->has_unseen_id = false;
     const std::vector<RunResult> results = base_->comparison.add(suspects);
-    for (std::size_t i = 0; i < results.size(); ++i)
-        base_->effects.add_failed(*suspects[i], results[i]);
+    for (const auto& [suspect, result] : std::views::zip(suspects, results))
+        base_->effects.add_failed(*suspect, result);
 }
 
 // Decides the remaining suspects with the rest of the budget, after the last run of the change.

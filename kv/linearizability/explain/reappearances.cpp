@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 #include <vector>
 
 #include "kv/linearizability/explain/observed.hpp"
@@ -186,8 +187,8 @@ class Reappearances {
         if (reappearances_.size() == 2) text += " twice";
         if (reappearances_.size() > 2) text += fmt::format(" {} times", reappearances_.size());
         text += ": ";
-        for (std::size_t i = reappearances_.size(); i-- > 0;)
-            text += text_of(reappearances_[i]) + "; ";
+        for (const auto& reappearance : std::views::reverse(reappearances_))
+            text += text_of(reappearance) + "; ";
         return fmt::format("{}and {} could have done that{}{}", text, count_text(), writers_text(),
                            blocked_text());
     }

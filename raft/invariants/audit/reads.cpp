@@ -1,5 +1,6 @@
 // The rules for reads without a log entry (§6.4).
 #include <algorithm>
+#include <ranges>
 
 #include "raft/invariants/audit/auditors.hpp"
 
@@ -124,8 +125,8 @@ void Reads::read_index(const Step& step) {
             rule.require(!step.after.leads(), "refused", "refused a read although it leads");
         given.pop_front();
     }
-    for (const auto& rest : answers)
-        rule.require(rest.second.empty(), "out_of_order", "answered a read twice or out of order");
+    for (const auto& rest : std::views::values(answers))
+        rule.require(rest.empty(), "out_of_order", "answered a read twice or out of order");
     rule.require(waiting_.empty() || (step.after.leads() && !is_safe(waiting_.front())),
                  "unanswered", "left a read without its answer");
 }

@@ -1,5 +1,6 @@
 // The rules for compaction and for InstallSnapshot, on both sides (§5).
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "raft/invariants/audit/auditors.hpp"
@@ -105,8 +106,8 @@ void Snapshots::sends_chunks(const Step& step) {
                          m->chunk.offset == transfer.offset && m->chunk.bytes.size() == size,
                      "wrong_chunk", "did not send the next chunk");
     }
-    for (const auto& each : transfers_)
-        rule.require(!each.second.needs_chunk, "held_back", "held back a chunk");
+    for (const Transfer& each : std::views::values(transfers_))
+        rule.require(!each.needs_chunk, "held_back", "held back a chunk");
 }
 
 }  // namespace whitewater::raft::audit

@@ -212,7 +212,7 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     try {
         running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {
-        return Diagnostic{{"--raft-command"}, failure.sentence, ""};
+        return about("--raft-command", failure.sentence);
     }
     running->stop();
     raft = running->described().raft();
@@ -225,7 +225,7 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
     if (running->described().has_first_entry()) raft.bootstrap_entry = first_entry_of_slot;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
-        return Diagnostic{{"--raft-command"}, fmt::format("'{}': {}", command, problem), ""};
+        return about("--raft-command", fmt::format("'{}': {}", command, problem));
     latest_slot = slot;
     return static_cast<const ww_raft*>(&raft);
 }

@@ -75,9 +75,7 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
     } catch (const CheckFailure& contradiction) {
         // The checkers CHECK what the simulator guarantees. A file needn't keep to that, so the
         // failure is bad input, and no bug of ours.
-        return Diagnostic{{file, 0, 0, 1},
-                          fmt::format("the trace contradicts itself: {}", contradiction.what()),
-                          ""};
+        return about(file, fmt::format("the trace contradicts itself: {}", contradiction.what()));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 namespace whitewater::scenarios {
@@ -75,7 +76,7 @@ sim::WorldSettings world_settings(const Setup& setup) {
 // all servers, even those with an empty log, start in the latest term of any log.
 std::map<NodeId, raft::SavedFiles> disks(const Setup& setup) {
     std::uint64_t latest = 0;
-    for (const auto& log : setup.logs) latest = std::max(latest, log.second.back());
+    for (const auto& log : std::views::values(setup.logs)) latest = std::max(latest, log.back());
     std::map<NodeId, raft::SavedFiles> disks;
     if (latest == 0) return disks;
     for (const NodeId id : NodeSet::first(setup.machines())) {

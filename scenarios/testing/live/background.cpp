@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 #include "scenarios/testing/live/case.hpp"
 #include "sim/base/text.hpp"
@@ -76,7 +77,7 @@ std::optional<Node> Background::victim_of(const Outage& outage, const Cluster& c
 // REQUIRES: an outage is in force.
 Duration Background::after_first_end() const {
     Duration first = Duration::max();
-    for (const auto& end : ends_) first = std::min(first, end.second);
+    for (const Duration end : std::views::values(ends_)) first = std::min(first, end);
     return first + std::chrono::milliseconds(1);
 }
 

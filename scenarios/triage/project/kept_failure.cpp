@@ -113,12 +113,10 @@ std::string mistake_in_needs(const KeptExample& example, const raft::guest::Adap
 // with the shrunk one first, and its cause, if a search has determined one.
 Result<KeptExample> read_example(const std::string& folder) {
     const FailureFolder files(folder);
-    if (!files.has(".")) return Diagnostic{{folder}, "there is no such folder", ""};
+    if (!files.has(".")) return about(folder, "there is no such folder");
     if (!files.is_complete())
-        return Diagnostic{{folder},
-                          fmt::format("this is not a failure folder, which has {} and {}",
-                                      failure_files::verdict, failure_files::scenario),
-                          ""};
+        return about(folder, fmt::format("this is not a failure folder, which has {} and {}",
+                                         failure_files::verdict, failure_files::scenario));
     KeptExample example;
     const auto read = [&](const Json& json) { example = {saved_verdict_in(json), folder}; };
     const Place place{files.file(failure_files::verdict), 1, 1};

@@ -30,11 +30,9 @@ class BugParser {
     Result<KnownBug> parse(std::string_view text) {
         read_fields(text);
         if (!first_error_ && !fields_.contains("IDs"))
-            return Diagnostic{
-                {file_},
-                fmt::format("a known bug needs a line such as '{}IDs: recovery.no_leader'",
-                            form_ == BugText::own_file ? "" : "# "),
-                ""};
+            return about(file_,
+                         fmt::format("a known bug needs a line such as '{}IDs: recovery.no_leader'",
+                                     form_ == BugText::own_file ? "" : "# "));
         const std::string& issue = fields_["Issue"].value;
         const std::string& title = fields_["Bug"].value;
         const Field& needs = fields_["Needs"];

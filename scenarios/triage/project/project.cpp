@@ -46,11 +46,11 @@ Result<std::string> read_small_file(const std::string& file) {
     constexpr std::uintmax_t most_bytes = 1U << 20U;
     std::error_code problem;
     const std::uintmax_t size = fs::file_size(file, problem);
-    if (problem) return Diagnostic{{file}, "cannot read: " + problem.message(), ""};
-    if (size > most_bytes) return Diagnostic{{file}, "this file is larger than 1 MiB", ""};
+    if (problem) return about(file, "cannot read: " + problem.message());
+    if (size > most_bytes) return about(file, "this file is larger than 1 MiB");
     std::string text(size, '\0');
     if (std::ifstream(file, std::ios::binary).read(text.data(), std::ssize(text))) return text;
-    return Diagnostic{{file}, fmt::format("cannot read: {}", std::strerror(errno)), ""};
+    return about(file, fmt::format("cannot read: {}", std::strerror(errno)));
 }
 
 Result<Project> read_project(const std::string& file) {

@@ -132,19 +132,17 @@ Result<Journal> read_journal(ByteView bytes, const std::string& file) {
     const bool has_magic = as_text(from.bytes(magic.size())) == magic;
     const std::uint8_t version = from.byte();
     if (has_magic && from.is_good() && (version == 0 || version > journal_version))
-        return Diagnostic{
-            {file},
-            fmt::format("this journal is in version {} of the format, but this "
-                        "Whitewater reads versions 1 to {}; use the one that wrote it",
-                        version, journal_version),
-            ""};
+        return about(file,
+                     fmt::format("this journal is in version {} of the format, but this "
+                                 "Whitewater reads versions 1 to {}; use the one that wrote it",
+                                 version, journal_version));
     Journal journal;
     JournalHeader& header = journal.header;
     header = {from.varint(), read_address(from), read_address(from).value, from.varint(),
               std::string(read_text(from))};
     if (!has_magic || !from.is_good() || !is_node(header.server) ||
         header.server.value > header.servers || header.servers > max_nodes)
-        return Diagnostic{{file}, "this is not a server's journal, or its header is corrupt", ""};
+        return about(file, "this is not a server's journal, or its header is corrupt");
     for (;;) {
         const auto tag = static_cast<Tag>(from.byte());
         if (tag == Tag::record && read_record(from, journal.events)) continue;

@@ -412,8 +412,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
             return error(
                 fmt::format("the header says {} {}, but the file ends after {}: it is cut off",
                             claimed, what, found));
-    if (const auto broken = violated_in_file(trace))
-        return Diagnostic{Place{file, 0, 0, 1}, *broken, {}};
+    if (const auto broken = violated_in_file(trace)) return about(file, *broken);
     if (claims.format < trace_format_version) upgrade(trace);
     return trace;
 }

@@ -99,7 +99,7 @@ Problem too_many_operations(const Texts& files) {
         for (std::size_t at = file.text.find("voke"); at != std::string_view::npos;
              at = file.text.find("voke", at + call.size()))
             if (at >= 2 && file.text.substr(at - 2).starts_with(call) && ++calls > max_operations)
-                return Diagnostic{{name_of_files(files), 0, 0, 1}, too_many_operations_text(), ""};
+                return about(name_of_files(files), too_many_operations_text());
     return std::nullopt;
 }
 
@@ -153,10 +153,9 @@ Result<Format> common_format(const Texts& files, const Renamings& renamings) {
         if (!format) return unknown_format(file.file);
         if (!first) first = format;
         if (family(*format) != family(*first))
-            return Diagnostic{{file.file, 0, 0, 1},
-                              fmt::format("this has the format {}, but {} has {}", name_of(*format),
-                                          files.front().file, name_of(*first)),
-                              ""};
+            return about(file.file,
+                         fmt::format("this has the format {}, but {} has {}", name_of(*format),
+                                     files.front().file, name_of(*first)));
     }
     return *first;
 }

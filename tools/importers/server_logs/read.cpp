@@ -249,10 +249,9 @@ Result<void> add_server_log(std::string_view text, const std::string& name, Serv
                             const LogOptions& options) {
     ServerLogFile file(name, logs, options);
     if (static_cast<std::size_t>(std::ranges::count(text, '\n')) > most_log_lines)
-        return Diagnostic{{name, 0, 0, 1},
-                          "this log exceeds the limit of 20 million lines; leave out the lines of "
-                          "other loggers, or check a part of it, which may begin at any line",
-                          ""};
+        return about(name,
+                     "this log exceeds the limit of 20 million lines; leave out the lines of "
+                     "other loggers, or check a part of it, which may begin at any line");
     text = without_byte_order_mark(text);
     const bool has_last_newline = text.ends_with('\n');
     const bool is_of_library = style_of_log(text, options.renamings) == LogStyle::library;

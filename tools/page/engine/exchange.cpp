@@ -61,5 +61,5 @@ whitewater::Result<whitewater::sim::Trace> whitewater::sim::from_jsonl(std::stri
         is_text_trace(as_bytes(text))
             ? "this trace is in JSON Lines; create its page with 'whitewater view TRACE'"
             : "this is not a trace of Whitewater";
-    return Diagnostic{{file, 0, 0, 1}, message, {}};
+    return about(file, message);
 }

@@ -5,6 +5,7 @@
 #include <deque>
 #include <filesystem>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <system_error>
 
@@ -123,10 +124,7 @@ Result<std::vector<std::string>> files_in_folder(const std::string& folder) {
                 waiting.insert(fs::is_symlink(entry, ignored) ? waiting.end() : waiting.begin(),
                                entry);
     }
-    std::vector<std::string> sorted;
-    sorted.reserve(files.size());
-    for (const auto& [key, path] : files) sorted.push_back(path);
-    return sorted;
+    return std::vector<std::string>(std::from_range, std::views::values(files));
 }
 
 void remove_at_once(const std::filesystem::path& folder) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "scenarios/triage/causes/grouping.hpp"
@@ -109,8 +110,8 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
             causes.push_back({group, folders.at(group.example)});
         }
     const std::vector<scenarios::RunList> later = later_failures_of(runs_of(causes));
-    for (std::size_t i = 0; i < causes.size(); ++i)
-        for (const FailedRun* failed : later[i]) causes[i].cause.later.merge(ids_of(*failed));
+    for (auto&& [found, runs] : std::views::zip(causes, later))
+        for (const FailedRun* failed : runs) found.cause.later.merge(ids_of(*failed));
     return causes;
 }
 

@@ -266,8 +266,8 @@ std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& o
             doubts.push_back(doubt_about_blanks(log, example));
     }
     for (const auto& [sort, example] : judge.unclear_sorts()) {
-        const auto fits = [&, key = sort](ReplyRole role) {
-            roles[key] = role;
+        const auto fits = [&](ReplyRole role) {
+            roles[sort] = role;
             return judge.judge(roles).judgement == Judgement::ok;
         };
         if (fits(ReplyRole::before) || fits(ReplyRole::after) || fits(ReplyRole::found)) continue;

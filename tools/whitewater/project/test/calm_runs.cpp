@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <list>
+#include <ranges>
 #include <set>
 
 #include "raft/invariants/safety/findings.hpp"
@@ -121,7 +122,8 @@ class CalmComparison {
                 trials.push_back(
                     {.run = {first_seed + runs, 0}, .most_events = most_events_of_calm_run});
             const std::vector<RunResult> results = change_.run(trials);
-            for (std::size_t i = 0; i < results.size(); ++i) add(trials[i].run, results[i]);
+            for (const auto& [trial, result] : std::views::zip(trials, results))
+                add(trial.run, result);
         }
         compare();
         found_.summary = fmt::format("calm runs: {}; the base repeated {} of their findings", runs,
