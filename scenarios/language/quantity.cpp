@@ -116,7 +116,7 @@ Quantity<Ratio> read_ratio(std::string_view word) {
 
 Quantity<std::uint64_t> read_count(std::string_view word) {
     if (!is_number(word)) return {{}, fmt::format("'{}' is not a whole number", word)};
-    if (const auto value = whole_number<std::uint64_t>(word)) return {*value, ""};
+    if (const auto value = whole_number<std::uint64_t>(word)) return {value, ""};
     return {{}, fmt::format("'{}' is too large", word)};
 }
 

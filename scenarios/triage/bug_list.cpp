@@ -79,7 +79,7 @@ std::optional<BugMatch> BugList::match(const FailedRun& failed,
         std::erase_if(bugs,
                       [](const KnownBug* bug) { return !bug->cause.needs.contains("upgrade"); });
     if (bugs.empty()) return std::nullopt;
-    const BugMatch found = match_of(failed, bugs);
+    BugMatch found = match_of(failed, bugs);
     for (const KnownBug* bug : bugs) earlier_in_run_.emplace_back(bug, found);
     return found;
 }

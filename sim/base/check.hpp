@@ -12,15 +12,16 @@ namespace whitewater {
 
 // Takes copies on purpose. References would force the caller to keep each argument in memory, which
 // slows down hot code even though the check holds.
-template <class... Args>  // NOLINTNEXTLINE(readability-function-size): the macro fills these in
-[[noreturn, gnu::cold,
-  gnu::noinline]] void check_failed(const char* file, int line, const char* condition,
-                                    fmt::format_string<const Args&...> text,
-                                    // NOLINTNEXTLINE(performance-unnecessary-value-param)
-                                    const Args... args) {
+// NOLINTBEGIN(readability-function-size,performance-unnecessary-value-param): CHECK fills these in
+template <class... Args>
+[[noreturn, gnu::cold, gnu::noinline]] void check_failed(const char* file, int line,
+                                                         const char* condition,
+                                                         fmt::format_string<const Args&...> text,
+                                                         const Args... args) {
     throw CheckFailure(project_path(file), line,
                        fmt::format("{} [{}]", fmt::format(text, args...), condition), condition);
 }
+// NOLINTEND(readability-function-size,performance-unnecessary-value-param)
 
 }  // namespace whitewater
 

@@ -247,9 +247,8 @@ Lookahead::Move Lookahead::ranked(const Configuration& configuration, Item item)
 }
 
 std::pair<std::size_t, std::size_t> Lookahead::maybe_writers(ValueId value) const {
-    const auto before = [&](Item item, ValueId v) { return history_.items[item].writes < v; };
-    const auto from = std::lower_bound(maybe_writers_.begin(), maybe_writers_.end(), value, before);
-    const auto to = std::lower_bound(from, maybe_writers_.end(), value + 1, before);
+    const auto [from, to] = std::ranges::equal_range(
+        maybe_writers_, value, {}, [&](Item item) { return history_.items[item].writes; });
     return {static_cast<std::size_t>(from - maybe_writers_.begin()),
             static_cast<std::size_t>(to - maybe_writers_.begin())};
 }

@@ -109,9 +109,8 @@ std::optional<ActionRecorder::RetransmittableMessage> ActionRecorder::original_o
     }
     if (message.is_retransmission == 0) return own;
     const auto found =
-        std::find_if(retransmittable_.rbegin(), retransmittable_.rend(),
-                     [&own](const RetransmittableMessage& each) { return each.hash == own.hash; });
-    return found == retransmittable_.rend() ? std::nullopt : std::optional(*found);
+        std::ranges::find_last(retransmittable_, own.hash, &RetransmittableMessage::hash);
+    return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
 void ActionRecorder::send(const ww_message& message) {

@@ -79,6 +79,7 @@ Result watch_and_run(ww_harness* harness, Arguments... arguments) {
 
 bool has_all_functions(const ww_harness& harness) {
     std::array<decltype(ww_harness::leave), harness_function_count> functions{};
+    // NOLINTNEXTLINE(bugprone-bitwise-pointer-cast): the functions differ in their types
     std::memcpy(functions.data(), &harness.save, sizeof functions);
     return !std::ranges::contains(functions, nullptr);
 }

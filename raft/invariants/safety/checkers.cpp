@@ -125,8 +125,7 @@ ObservedCluster Checkers::observed() const {
 Violation Checkers::violation_at_event(Check check, ViolationDetails details) {
     Violation violation = violation_of(check, details.variant, std::move(details.sentence));
     std::erase(details.involved, nobody);
-    details.involved.erase(std::unique(details.involved.begin(), details.involved.end()),
-                           details.involved.end());
+    details.involved.erase(std::ranges::unique(details.involved).begin(), details.involved.end());
     if (!details.involved.empty())
         violation.signature =
             old_signature(violation.id, {name_of(server(details.involved.front()).role)});

@@ -52,13 +52,11 @@ void KnownHazards::note(const Violation& violation, const std::string& word,
     if (check_of(violation) == Check::pre_vote_first) return;
     const ObservedServer& server = cluster.servers[violation.involved.front().value];
     const Hazard fresh{word, check_of(violation), stake_of(violation), server.self, server.term};
-    const auto existing =
-        std::find_if(hazards_.rbegin(), hazards_.rend(), [&](const Hazard& earlier) {
-            return earlier.term == fresh.term && earlier.server == fresh.server &&
-                   earlier.stake == fresh.stake && earlier.check == fresh.check &&
-                   earlier.word == word;
-        });
-    Hazard& hazard = existing == hazards_.rend() ? hazards_.emplace_back(fresh) : *existing;
+    const auto existing = std::ranges::find_last_if(hazards_, [&](const Hazard& earlier) {
+        return earlier.term == fresh.term && earlier.server == fresh.server &&
+               earlier.stake == fresh.stake && earlier.check == fresh.check && earlier.word == word;
+    });
+    Hazard& hazard = existing.empty() ? hazards_.emplace_back(fresh) : existing.front();
     if (violation.entries.empty()) return;
     hazard.entry = violation.entries.front();
     if (hazard.first == Index{}) hazard.first = hazard.entry.index;

@@ -37,7 +37,7 @@ Time failed_at(const Trace& trace) {
 
 // Returns how many of the lines from `first` on fit after `used` characters.
 template <class Iterator>
-std::size_t count_that_fit(Iterator first, Iterator last, std::size_t used,
+std::size_t count_that_fit(Iterator first, const Iterator& last, std::size_t used,
                            const MermaidSize& size) {
     std::size_t count = 0;
     for (; first != last && count < size.most_lines; ++first, ++count) {

@@ -36,12 +36,12 @@ class BugParser {
         const std::string& issue = fields_["Issue"].value;
         const std::string& title = fields_["Bug"].value;
         const Field& needs = fields_["Needs"];
-        const KnownBug bug{file_,
-                           title.empty() ? file_ : title,
-                           issue.starts_with("https://") ? issue : file_,
-                           {ids_in(fields_["IDs"]), needs_in(needs), rate_in(fields_["Rate"]),
-                            ids_in(fields_["Later"])},
-                           {needs.value, {file_, needs.line}, std::string(needs.source)}};
+        KnownBug bug{file_,
+                     title.empty() ? file_ : title,
+                     issue.starts_with("https://") ? issue : file_,
+                     {ids_in(fields_["IDs"]), needs_in(needs), rate_in(fields_["Rate"]),
+                      ids_in(fields_["Later"])},
+                     {needs.value, {file_, needs.line}, std::string(needs.source)}};
         if (first_error_) return *first_error_;
         return bug;
     }

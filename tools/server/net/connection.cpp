@@ -57,8 +57,8 @@ class Socket final : public Connection, public std::enable_shared_from_this<Sock
 
     // Returns a handler that calls `next` unless the operation has failed or the socket is closed.
     template <class Next>
-    auto then(Next next) {
-        return [self = shared_from_this(), next](error_code error, auto... results) -> void {
+    auto then(const Next& next) {
+        return [self = shared_from_this(), next](error_code error, const auto&... results) -> void {
             if (error) self->fail(error.message());
             if (!self->is_closed_) next(results...);
         };

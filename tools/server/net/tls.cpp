@@ -35,7 +35,7 @@ Diagnostic unusable(const std::string& file, const char* what) {
 Result<Tls> load_tls(const std::optional<TlsFiles>& files, TlsRole role) {
     if (!files) return Tls();
     const bool is_server = role == TlsRole::server;
-    const Tls tls(SSL_CTX_new(is_server ? TLS_server_method() : TLS_client_method()), SSL_CTX_free);
+    Tls tls(SSL_CTX_new(is_server ? TLS_server_method() : TLS_client_method()), SSL_CTX_free);
     SSL_CTX* const context = tls.get();
     SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
     SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);

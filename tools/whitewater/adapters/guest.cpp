@@ -307,7 +307,7 @@ Result<std::shared_ptr<Guest>> Guest::upgraded_from(const Guest& old_version,
                                                     const std::string& name) const {
     if (const std::string problem = why_not_beside(old_version); !problem.empty())
         return about("--upgrade-from", "these versions can't run in one cluster: " + problem);
-    const auto both = std::make_shared<Guest>(*this);
+    auto both = std::make_shared<Guest>(*this);
     both->old_version_ = std::make_shared<Guest>(old_version);
     both->old_version_->loader_ = programs::load_shared_object_apart;
     both->raft_.mix_with(old_version.raft_);

@@ -19,7 +19,7 @@ namespace po = boost::program_options;
 // The parsed words of one subcommand.
 struct Parsed {
     // Returns true if the option was given, or has a default.
-    bool has(const char* option) const { return options.count(option) != 0; }
+    bool has(const char* option) const { return options.contains(option); }
 
     po::variables_map options;
     Words files;

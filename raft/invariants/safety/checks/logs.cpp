@@ -100,9 +100,8 @@ void Checkers::log_matching_of_prefix(const ObservedServer& s, EntryId entry,
 // Returns "leader of term 3". If the leader has entered a later term but not yet stepped down, its
 // current term is not the one it led, so both are named.
 std::string Checkers::leadership_of(const ObservedServer& s) const {
-    const auto own = std::find_if(elections_.rbegin(), elections_.rend(),
-                                  [&](const Election& e) { return e.leader == s.self; });
-    if (own == elections_.rend() || own->term == s.term)
+    const auto own = std::ranges::find_last(elections_, s.self, &Election::leader).begin();
+    if (own == elections_.end() || own->term == s.term)
         return fmt::format("leader of term {}", s.term);
     return fmt::format("which had led term {} and was stepping down in term {}", own->term, s.term);
 }

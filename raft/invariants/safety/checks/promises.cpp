@@ -1,6 +1,7 @@
 // Checks what messages promise: a server sends them only after that is durable, and a leader
 // believes no more than acknowledgements say.
 #include <algorithm>
+#include <ranges>
 
 #include "raft/invariants/safety/checkers.hpp"
 #include "raft/invariants/safety/checks/sentences.hpp"
@@ -192,7 +193,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
         {FindingFact::saved_with_later_term,
          is_saved && s.disk.last_on_entering_term() >= entry.index},
         {FindingFact::replaced_by_later_leader,
-         !is_saved && was_sent && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
+         !is_saved && was_sent && std::ranges::any_of(std::views::reverse(elections_), lacks_it)},
         {FindingFact::no_vote_for_worse_log, std::ranges::none_of(s.supported, is_worse)}};
 }
 

@@ -84,7 +84,7 @@ fs::path BuildCache::folder() {
 }
 
 std::optional<fs::path> BuildCache::find(const std::string& name) const {
-    const fs::path entry = folder_ / name;
+    fs::path entry = folder_ / name;
     mark_as_in_use(entry);
     std::error_code may_be_read_only;
     // A tool that deletes old files from ~/.cache may have left the folder empty.

@@ -19,9 +19,9 @@ void add_seed_options(po::options_description& options) {
 }
 
 std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Diagnostic>& errors) {
-    const bool is_range = given.count("seeds") != 0;
-    if (!is_range && given.count("seed") == 0) return std::nullopt;
-    if (is_range && given.count("seed") != 0) {
+    const bool is_range = given.contains("seeds");
+    if (!is_range && !given.contains("seed")) return std::nullopt;
+    if (is_range && given.contains("seed")) {
         errors.push_back(about("--seed", "cannot be combined with --seeds"));
         return std::nullopt;
     }

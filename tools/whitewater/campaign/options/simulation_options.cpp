@@ -220,7 +220,7 @@ BuildRequest build_request_of(const Parsed& parsed) {
 
 std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
     for (const std::string name : {"raft-version", "raft-source"})
-        if (parsed.options.count(name) != 0)
+        if (parsed.options.contains(name))
             return about("--" + name,
                          "needs a library that Whitewater builds, such as --raft @etcd; see "
                          "'whitewater list --rafts'");

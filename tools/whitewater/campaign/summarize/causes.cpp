@@ -110,8 +110,8 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
             causes.push_back({group, folders.at(group.example)});
         }
     const std::vector<scenarios::RunList> later = later_failures_of(runs_of(causes));
-    for (auto&& [found, runs] : std::views::zip(causes, later))
-        for (const FailedRun* failed : runs) found.cause.later.merge(ids_of(*failed));
+    for (auto&& [found, its_later] : std::views::zip(causes, later))
+        for (const FailedRun* failed : its_later) found.cause.later.merge(ids_of(*failed));
     return causes;
 }
 
