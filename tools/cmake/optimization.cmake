@@ -12,8 +12,7 @@ set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizabil
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
 # a fifth faster, and adds about 7% to their instructions. A search spends little time in them.
 # -Og would save another seventh, but less than the precompiled header that they share.
-set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-thread-jumps
-  -fno-tree-loop-optimize -fno-ivopts -fno-ipa-modref -fno-lifetime-dse)
+set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-tree-loop-optimize)
 set(whitewater_light_inlining -fno-inline-functions-called-once
   --param=max-inline-insns-single=10 --param=early-inlining-insns=2)
 
@@ -31,10 +30,8 @@ function(whitewater_optimization_of group options)
     # SLP vectorization merges the stores of two fields into one of 16 bytes, and a load that soon
     # follows then has to wait.
     set(chosen -O2 -fno-tree-slp-vectorize)
-    # These passes gain nothing here, or only make the code smaller.
-    set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2
-      -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf
-      -fno-devirtualize-speculatively -fno-plt)
+    # These three passes gain nothing here. Without the PLT, a call of memcpy() is one jump shorter.
+    set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2 -fno-plt)
   else()
     set(chosen -O1)
     set(for_gcc ${whitewater_light_passes} ${whitewater_light_inlining})
