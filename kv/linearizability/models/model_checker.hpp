@@ -72,7 +72,7 @@ template <class Model>
 std::vector<std::vector<std::uint32_t>> split(
     const std::vector<ModelOperation<Model>>& operations) {
     std::vector<std::uint32_t> all(operations.size());
-    std::iota(all.begin(), all.end(), 0U);
+    std::iota(all.begin(), all.end(), 0U);  // NOLINT(modernize-use-ranges): emscripten lacks it
     std::ranges::sort(all, {}, [&](std::uint32_t index) { return operations[index].called; });
     if constexpr (requires(const typename Model::Call& call) { Model::key(call); }) {
         std::map<std::string, std::vector<std::uint32_t>> by_key;

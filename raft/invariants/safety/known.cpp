@@ -251,7 +251,7 @@ bool is_local_rule(const Violation& violation) {
         counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
         commits_own_term_only, durable_state_recovered, keeps_saved_vote};
     return stake_of(violation) == AtRisk::promised_vote ||
-           std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
+           std::ranges::contains(rules, check_of(violation));
 }
 
 }  // namespace
@@ -282,8 +282,7 @@ AtRisk stake_of(const Violation& hazard) {
 
 bool can_lead_to(Check cause, Check effect) {
     if (is_property(effect)) return harms_of(cause).contains(effect);
-    return std::count(std::begin(cause_effect_rules), std::end(cause_effect_rules),
-                      std::pair(cause, effect)) > 0;
+    return std::ranges::contains(cause_effect_rules, std::pair(cause, effect));
 }
 
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {

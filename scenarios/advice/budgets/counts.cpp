@@ -12,7 +12,7 @@ namespace whitewater::scenarios {
 std::span<const Budget> all_budgets() {
     static constexpr auto joined = [] {
         std::array<Budget, budgets.size() + duties::table.size()> both{};
-        std::ranges::copy(duties::table, std::copy(budgets.begin(), budgets.end(), both.begin()));
+        std::ranges::copy(duties::table, std::ranges::copy(budgets, both.begin()).out);
         return both;
     }();
     return joined;

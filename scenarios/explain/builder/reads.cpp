@@ -67,13 +67,13 @@ void ExplanationBuilder::add_read(Seq served) {
     // A leader may answer a read that began before its successor was elected. And a follower's
     // answer rests on its leader's read index, whatever its own term is.
     const std::vector<Seq>& elections = trace_.elections();
-    const auto rival = std::find_if(elections.rbegin(), elections.rend(), [&](Seq seq) {
+    const auto rival = std::ranges::find_last_if(elections, [&](Seq seq) {
         const Record& won = trace_.event(seq);
         return seq < trace_.call(record.op)->invoke && won.node != record.node &&
                won.term > state.term.value;
     });
-    if (rival != elections.rend() && state.role == raft::Role::leader)
-        add_successor(served, *rival, statements);
+    if (!rival.empty() && state.role == raft::Role::leader)
+        add_successor(served, rival.front(), statements);
     steps_.add(essential, std::move(statements));
 }
 

@@ -202,11 +202,9 @@ std::vector<Step> Steps::most_important(std::size_t max) const {
     using enum Step::Importance;
     for (const Step::Importance importance : {context, detail, essential}) {
         while (steps.size() > max) {
-            const auto last = std::find_if(steps.rbegin(), steps.rend(), [&](const Step& step) {
-                return step.importance == importance;
-            });
-            if (last == steps.rend()) break;
-            steps.erase(std::next(last).base());
+            const auto last = std::ranges::find_last(steps, importance, &Step::importance);
+            if (last.empty()) break;
+            steps.erase(last.begin());
         }
     }
     return steps;

@@ -99,8 +99,7 @@ class Story {
             if (!is_effect || trace_.is(last_acting_step_, StepKind::closing)) tell_open_action();
             if (is_effect && has_sentence(last_acting_step_) && continues_last_sentence(event)) {
                 std::vector<Statement>& statements = sentences_.back().statements;
-                std::move(event.statements.begin(), event.statements.end(),
-                          std::back_inserter(statements));
+                std::ranges::move(event.statements, std::back_inserter(statements));
             } else {
                 // Scenario steps after the one that caused this event go into the next sentence.
                 const Seq last = is_effect ? last_acting_step_ : end;

@@ -62,9 +62,8 @@ void TraceIndex::add_to_downtimes(const Record& each) {
     const bool is_restart = is(each.seq, TraceKind::recovered);
     const bool is_snapshot = is(each.seq, TraceKind::snapshot_loaded);
     if (!is_restart && !is_snapshot && !is(each.seq, TraceKind::appended)) return;
-    const auto last = std::find_if(downtimes_.rbegin(), downtimes_.rend(),
-                                   [&](const Downtime& down) { return down.node == each.node; });
-    if (last == downtimes_.rend()) return;
+    const auto last = std::ranges::find_last(downtimes_, each.node, &Downtime::node).begin();
+    if (last == downtimes_.end()) return;
     if (is_restart && last->recovered == 0) {
         last->recovered = last->end = each.seq;
     } else if (last->recovered != 0 && last->log.size() < event(last->recovered).a) {

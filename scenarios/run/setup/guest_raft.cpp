@@ -199,7 +199,7 @@ const GuestRaft& GuestRaft::as_in(const Scenario& scenario) const {
 }
 
 bool GuestRaft::has_same_switches(const Scenario& scenario) const {
-    return std::none_of(std::begin(switch_rows), std::end(switch_rows), [&](const SwitchRow& row) {
+    return std::ranges::none_of(switch_rows, [&](const SwitchRow& row) {
         return is_on_in_one_version(row, as_in(scenario), scenario.setup.raft);
     });
 }

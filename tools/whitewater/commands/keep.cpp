@@ -20,7 +20,7 @@ namespace {
 // project, so it may have only plain characters.
 std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
     for (const std::string option : {"known", "link", "name"})
-        if (parsed.options.count(option) != 0 && text_of(parsed, option.c_str()).empty())
+        if (parsed.options.contains(option) && text_of(parsed, option.c_str()).empty())
             return about("--" + option, "its value is empty");
     if (parsed.has("link") && !parsed.has("known"))
         return about("--link", "belongs to a known failure; add --known REASON");

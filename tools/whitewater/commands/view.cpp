@@ -112,7 +112,7 @@ int view_command(const Words& words) {
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (names_run(parsed)) return view_run(parsed);
     for (const auto& each : of_runs.options())
-        if (parsed.options.count(each->long_name()) != 0)
+        if (parsed.options.contains(each->long_name()))
             return report_errors({about("--" + each->long_name(), "needs a scenario or --seed")});
     const Words named = parsed.files;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())

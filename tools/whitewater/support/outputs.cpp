@@ -52,7 +52,7 @@ bool is_one_file(const std::string& a, const std::string& b) {
 std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options) {
     std::vector<OutputFile> outputs;
     for (const std::string& option : options) {
-        if (parsed.options.count(option) == 0) continue;
+        if (!parsed.options.contains(option)) continue;
         const std::string name = text_of(parsed, option.c_str());
         const FileKind kind = option == "output" ? FileKind::scenario : FileKind::other;
         outputs.push_back({"--" + option, name, kind});

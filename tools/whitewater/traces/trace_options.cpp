@@ -20,7 +20,7 @@ namespace {
 // Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
 std::vector<std::string> items_of(const po::variables_map& given, const char* name) {
     std::vector<std::string> parts;
-    if (given.count(name) == 0) return parts;
+    if (!given.contains(name)) return parts;
     for (const std::string& list : given[name].as<Words>())
         parts.append_range(split_at_each(list + ',', ','));
     return parts;
@@ -50,7 +50,7 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given,
                                             scenarios::EventFilter& filter) {
     std::vector<Diagnostic> errors;
     const auto read_time = [&](const std::string& name, Time& time) {
-        if (given.count(name) == 0) return;
+        if (!given.contains(name)) return;
         const auto duration = scenarios::read_duration(given[name].as<std::string>());
         if (!duration.value)
             errors.push_back(about("--" + name, duration.problem));
@@ -59,10 +59,10 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given,
         else
             time = Time{0} + *duration.value;
     };
-    if (given.count("brief") != 0 && given.count("all") != 0)
+    if (given.contains("brief") && given.contains("all"))
         errors.push_back(about("--all", "cannot be combined with --brief"));
-    if (given.count("brief") != 0) filter.detail = scenarios::EventFilter::Detail::summary;
-    if (given.count("all") != 0) filter.detail = scenarios::EventFilter::Detail::everything;
+    if (given.contains("brief")) filter.detail = scenarios::EventFilter::Detail::summary;
+    if (given.contains("all")) filter.detail = scenarios::EventFilter::Detail::everything;
     read_time("from", filter.from);
     read_time("until", filter.to);
     if (filter.to < filter.from) errors.push_back(about("--until", "this time is before --from"));
@@ -74,7 +74,7 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given,
                 about("--node", fmt::format("'{}' is not a node (n1) or a client (c1)", name)));
     }
     filter.kinds = items_of(given, "kind");
-    if (given.count("why") != 0) {
+    if (given.contains("why")) {
         filter.why = scenarios::read_count(given["why"].as<std::string>()).value;
         // Events count from 1, so 0 is as wrong as a text that is no number.
         if (filter.why.value_or(0) == 0)
