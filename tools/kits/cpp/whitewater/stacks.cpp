@@ -21,8 +21,8 @@ const char* symbol_at(Elf64_Addr address) {
     for (const Elf64_Shdr* table = sections; table != sections + header.e_shnum; ++table) {
         if (table->sh_type != SHT_SYMTAB) continue;
         const auto* const first = reinterpret_cast<const Elf64_Sym*>(program + table->sh_offset);
-        const Elf64_Sym* const end = first + table->sh_size / sizeof(Elf64_Sym);
-        for (const Elf64_Sym* symbol = first; symbol != end; ++symbol) {
+        const std::size_t count = table->sh_size / sizeof(Elf64_Sym);
+        for (const Elf64_Sym* symbol = first; symbol != first + count; ++symbol) {
             // For an address before the symbol, this wraps around to a huge number.
             const Elf64_Addr offset_in_symbol = address - file.loaded_at - symbol->st_value;
             // `sh_link` is the number of the section that holds the symbols' names.

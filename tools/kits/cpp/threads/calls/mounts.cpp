@@ -1,6 +1,7 @@
 // Keeps the volumes. None is ever destroyed, because open folders refer to them.
 #include <sys/syscall.h>
 
+#include <array>
 #include <climits>
 #include <threads/calls/mounts.hpp>
 #include <threads/disk/disk_volume.hpp>
@@ -49,7 +50,7 @@ Volume& volume_of(const std::string& path) {
 const std::string& working_folder() {
     std::string& folder = mounts().working_folder;
     if (folder.empty()) {
-        std::string room(PATH_MAX, '\0');
+        std::array<char, PATH_MAX> room{};
         call_kernel({SYS_getcwd, {as_argument(room.data()), PATH_MAX}});
         folder = absolute_path("/", room.data());
     }

@@ -8,6 +8,7 @@
 #include <sys/vfs.h>
 #include <whitewater.h>
 
+#include <cstdint>
 #include <map>
 #include <threads/disk/inode.hpp>
 #include <threads/kernel.hpp>
