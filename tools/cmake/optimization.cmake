@@ -10,8 +10,8 @@
 set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizability tools_importers)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
-# a fifth faster, and adds about 7% to their instructions. A search spends little time in them.
-# -Og would save another seventh, but less than the precompiled header that they share.
+# about a tenth faster, and a search spends little time in them. -Og would save more, but less than
+# the precompiled header that they share. Turn off a pass only if -ftime-report gives it 1% or more.
 set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-tree-loop-optimize)
 set(whitewater_light_inlining -fno-inline-functions-called-once
   --param=max-inline-insns-single=10 --param=early-inlining-insns=2)
