@@ -311,8 +311,13 @@ namespace {
 std::optional<std::uint64_t> number_of(std::string_view id) {
     constexpr std::size_t max_digits = 18;
     const bool has_leading_zero = id.size() > 1 && id[0] == '0';
-    if (id.size() > max_digits || has_leading_zero) return std::nullopt;
-    return whole_number<std::uint64_t>(id);
+    if (id.empty() || id.size() > max_digits || has_leading_zero) return std::nullopt;
+    std::uint64_t number = 0;
+    for (const char c : id) {
+        if (!is_digit(c)) return std::nullopt;
+        number = 10 * number + static_cast<std::uint64_t>(c - '0');
+    }
+    return number;
 }
 
 }  // namespace

@@ -134,8 +134,8 @@ struct LogOptions {
 // trace.
 bool is_server_log(std::string_view text, const linearizability::Renamings& renamings = {});
 
-// Adds the events of a file to `logs`. Returns the first mistake, or nullopt. A last line that was
-// cut off doesn't keep the logs from passing.
+// Adds the events of a file to `logs`. Stops at the first mistake. A last line that was cut off
+// doesn't keep the logs from passing.
 Result<void> add_server_log(std::string_view text, const std::string& name, ServerLogs& logs,
                             const LogOptions& options = {});
 
