@@ -34,8 +34,9 @@ class Operations(CheckTest):
     def test_a_date_without_seconds_keeps_its_zone(self) -> None:
         table = ("client,op,key,value,start,end\n1,put,x,a,2031-07-09T08:14Z,2031-07-09T08:15:30Z\n"
                  "2,get,x,,{},2031-07-09T08:17:01Z\n")
-        self.expect(PASSED, table.format("2031-07-09T10:15+02:00"))
-        self.expect(NOT_LINEARIZABLE, table.format("2031-07-09T10:16+02:00"))
+        exact = "--ignore rounded-times"
+        self.expect(PASSED, table.format("2031-07-09T10:15+02:00"), exact)
+        self.expect(NOT_LINEARIZABLE, table.format("2031-07-09T10:16+02:00"), exact)
         self.expect(REFUSED, table.format("2031-07-09T10:16+24:00"), says="can't be read as a time")
 
     def test_every_digit_of_a_time_counts(self) -> None:

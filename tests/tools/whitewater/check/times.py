@@ -53,6 +53,12 @@ class Rounding(CheckTest):
             self.expect(as_read, text, "--ignore rounded-times")
         self.expect(REFUSED, put_and_get(1772620000001, ROUNDED, 1, 2), says="all their digits")
 
+    def test_a_date_without_seconds_may_be_rounded(self) -> None:
+        minute, later = "2026-03-01T10:01Z", "2026-03-01T10:02Z"
+        self.expect(UNDECIDED, put_and_get(minute, minute, *["2026-03-01T10:01:20Z"] * 2),
+                    says="line 2 has a time that seems rounded")
+        self.expect(NOT_LINEARIZABLE, put_and_get(minute, minute, later, later))
+
     def test_an_exponent_alone_is_no_rounding(self) -> None:
         self.expect(NOT_LINEARIZABLE, put_and_get(5, "1e+06", 1000001, 1000002))
 

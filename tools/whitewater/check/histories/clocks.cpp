@@ -80,9 +80,13 @@ linearizability::Omission doubt_about_time(const Log& log, const LoggedTime& tim
             .line = place.line};
 }
 
+constexpr std::size_t up_to_minutes = std::string_view("2026-03-01T10:00").size();
+
 // Returns true for a number such as 1.77262E+12. A spreadsheet keeps at most six digits of a number
-// that has twelve or more. Go writes an exact 1e+06 in the same way, but that is smaller.
+// that has twelve or more. Go writes an exact 1e+06 in the same way, but that is smaller. A date
+// without seconds may also have lost them in a spreadsheet.
 bool looks_rounded(const LoggedTime& time) {
+    if (time.is_date()) return time.text.find(':', up_to_minutes) != up_to_minutes;
     constexpr std::int64_t smallest_rounded = 100'000'000'000;
     constexpr std::size_t longest_mantissa = std::string_view("1.77262").size();
     return time.value >= smallest_rounded && time.text.find_first_of("eE") <= longest_mantissa;
@@ -182,7 +186,6 @@ std::string_view unit_since_1970(std::int64_t number) {
 
 // Returns the zone of a date: "+0100" for +01:00, "+0000" for Z, and "" if it has none.
 std::string zone_of(std::string_view date) {
-    constexpr std::size_t up_to_minutes = std::string_view("2026-03-01T10:00").size();
     const std::size_t start = date.find_first_of("Zz+-", up_to_minutes);
     if (start == std::string_view::npos) return "";
     if (date[start] != '+' && date[start] != '-') return "+0000";
