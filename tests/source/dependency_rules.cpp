@@ -62,7 +62,7 @@ Folders libraries_of(std::string_view path) {
         {"sim/trace/files/", {"nlohmann/"}},
         {"scenarios/adapters/", {""}},
         {"scenarios/report/", {"nlohmann/"}},
-        {"scenarios/run/real_files/", {"fcntl.h", "spawn.h", "unistd.h"}},
+        {"scenarios/run/real_files/", {"fcntl.h", "spawn.h", "sys/types.h", "unistd.h"}},
         {"scenarios/testing/",
          {"gtest/", "rapidcheck", "whitewater/", "nlohmann/", "cxxabi.h", "dlfcn.h", "fcntl.h",
           "poll.h", "pthread.h", "sys/", "unistd.h"}},
