@@ -70,14 +70,17 @@ whitewater_layer(scenarios FOLDER scenarios/run scenarios/verdict
   LINKS whitewater::kv whitewater::bugs whitewater::language)
 set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
-whitewater_layer(search
-  FOLDER scenarios/adapters scenarios/advice scenarios/explain scenarios/export scenarios/harm
-    scenarios/report scenarios/shrink scenarios/swarm scenarios/triage scenarios/workers
-  GENERATED ${openings} LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
-target_compile_definitions(whitewater_search PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+whitewater_layer(explain FOLDER scenarios/explain scenarios/export
+  LINKS whitewater::scenarios whitewater::trace)
+whitewater_layer(workers FOLDER scenarios/workers scenarios/adapters
+  LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
+whitewater_layer(swarm FOLDER scenarios/swarm scenarios/advice scenarios/shrink scenarios/harm
+  GENERATED ${openings} LINKS whitewater::explain whitewater::workers)
+whitewater_layer(report FOLDER scenarios/report scenarios/triage LINKS whitewater::swarm)
+target_compile_definitions(whitewater_report PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h REQUIRED)  # only its headers are used
-target_include_directories(whitewater_search SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
-whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::search)
+target_include_directories(whitewater_report SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
+whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::report)
 # A project that finds the package in a checkout builds only this target.
 set_target_properties(whitewater_testing PROPERTIES OPTIMIZE_DEPENDENCIES OFF)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
@@ -95,6 +98,15 @@ if(NOT TARGET Boost::program_options OR NOT TARGET pugixml::pugixml)
   return()
 endif()
 whitewater_layer(histories FOLDER tools/importers/histories LINKS whitewater::linearizability)
+whitewater_layer(rafts FOLDER scenarios/rafts scenarios/host
+  LINKS whitewater::report whitewater::histories)
+target_compile_definitions(whitewater_rafts PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
+  PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
+target_include_directories(whitewater_rafts PRIVATE ${LIBDEFLATE_INCLUDE})
+whitewater_layer(campaign FOLDER scenarios/campaign LINKS whitewater::rafts Boost::headers)
+include(tools/cmake/campaign.cmake)
+whitewater_layer(analysis FOLDER tools/analysis tools/importers WITHOUT tools/importers/histories
+  LINKS whitewater::rafts)
 add_subdirectory(scenarios/bugs/weave)
 add_subdirectory(tools)
 include(tools/cmake/precompiled_headers.cmake)

@@ -4,17 +4,17 @@
 #include "kv/linearizability/explain/timeline.hpp"
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/input.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tools/analysis/histories/doubts.hpp"
+#include "tools/analysis/histories/judge_log.hpp"
 #include "tools/importers/histories/formats.hpp"
 #include "tools/importers/histories/store_history.hpp"
-#include "tools/whitewater/check/histories/doubts.hpp"
-#include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::fuzz {
 namespace {

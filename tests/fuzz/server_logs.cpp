@@ -4,7 +4,7 @@
 
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
-#include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/analysis/server_logs/judge.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;

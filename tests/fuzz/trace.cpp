@@ -14,7 +14,7 @@
 #include "sim/trace/files/json.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/fuzz/trace_checksums.hpp"
-#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/analysis/diff/diff.hpp"
 #include "tools/whitewater/traces/show.hpp"
 
 namespace whitewater::fuzz {

@@ -1,4 +1,4 @@
-# Writes OUTPUT, which defines hash_of_sources() of tools/whitewater/campaign/plan/source_hash.hpp.
+# Writes OUTPUT, which defines hash_of_sources() of scenarios/campaign/plan/source_hash.hpp.
 # The file LIST has the paths of the sources, relative to the working directory.
 file(STRINGS "${LIST}" paths)
 set(hashes "")
@@ -9,9 +9,9 @@ endforeach()
 string(SHA256 hash "${hashes}")
 string(SUBSTRING ${hash} 0 12 hash)
 file(WRITE "${OUTPUT}" "// Made by tools/cmake/hash_sources.cmake.
-#include \"tools/whitewater/campaign/plan/source_hash.hpp\"
+#include \"scenarios/campaign/plan/source_hash.hpp\"
 
-std::string_view whitewater::tools::hash_of_sources() {
+std::string_view whitewater::campaign::hash_of_sources() {
     return \"${hash}\";
 }
 ")

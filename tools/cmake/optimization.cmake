@@ -44,7 +44,8 @@ function(whitewater_optimization_of group options)
 endfunction()
 
 set(whitewater_layers_of_programs
-  base sim trace raft kv linearizability histories language scenarios search tools)
+  base sim trace raft kv linearizability histories language scenarios explain workers swarm report
+  rafts campaign analysis tools)
 
 # Puts the units on a program's link line in the order of their optimization.
 #

@@ -47,4 +47,6 @@ whitewater_precompile(whitewater_runner_headers LIKE tools
   HEADERS ${standard_headers} <chrono> <filesystem> <sstream> <fmt/ranges.h> <nlohmann/json.hpp>
     <scenarios/explain/explanation.hpp> <scenarios/report/result/run_report.hpp>
     <scenarios/run/run.hpp>
-  TARGETS whitewater_scenarios whitewater_search whitewater_testing whitewater_tools)
+  TARGETS whitewater_scenarios whitewater_explain whitewater_workers whitewater_swarm
+    whitewater_report whitewater_testing whitewater_rafts whitewater_campaign whitewater_analysis
+    whitewater_tools)

@@ -16,10 +16,10 @@
 #include <system_error>
 
 #include "scenarios/adapters/transport/file_watch.hpp"
+#include "scenarios/host/interrupt.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,5 @@
 // The replay page contains the trace and the report, and treats both as data.
-#include "tools/whitewater/pages/replay_page.hpp"
+#include "scenarios/campaign/pages/replay_page.hpp"
 
 #include <gtest/gtest.h>
 

@@ -14,7 +14,7 @@ set(profile ${CMAKE_CURRENT_BINARY_DIR}/profile)
 
 # The groups of units.cmake in which a search spends its time.
 set(groups sim algorithm raft_checks kv kv_linearizability
-  scenarios_language scenarios_run scenarios_search)
+  scenarios_language scenarios_run scenarios_swarm scenarios_workers)
 list(JOIN groups "|" groups)
 set(is_guided "[.](${groups})[.]cxx")
 
@@ -83,7 +83,7 @@ function(whitewater_guided_program target)
   target_link_libraries(${target} PRIVATE
     whitewater::bugs Boost::program_options pugixml::pugixml ${LIBDEFLATE} ${CMAKE_DL_LIBS})
   target_link_options(${target} PRIVATE -flto=auto
-    $<TARGET_PROPERTY:whitewater_tools,INTERFACE_LINK_OPTIONS>)
+    $<TARGET_PROPERTY:whitewater_campaign,INTERFACE_LINK_OPTIONS>)
   set_target_properties(${target} PROPERTIES CXX_LINKER_LAUNCHER "prlimit;--as=6000000000:")
 endfunction()
 

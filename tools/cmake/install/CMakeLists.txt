@@ -40,8 +40,8 @@ install(FILES whitewater-config.cmake
 
 # The other layers and the programs
 install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
-  whitewater_algorithm whitewater_language whitewater_bugs whitewater_scenarios whitewater_search
-  whitewater_testing whitewater)
+  whitewater_algorithm whitewater_language whitewater_bugs whitewater_scenarios whitewater_explain
+  whitewater_workers whitewater_swarm whitewater_report whitewater_testing whitewater)
 install(CODE "install_headers(raft/guest/whitewater.h scenarios/testing/googletest.hpp
   scenarios/testing/rapidcheck.hpp)" COMPONENT simulator)
 install_folder(simulator scenarios/testing/include [[\.hpp$]] include)

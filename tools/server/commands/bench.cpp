@@ -5,6 +5,8 @@
 #include <deque>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/prng.hpp"
@@ -14,9 +16,7 @@
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/translation.hpp"
 #include "tools/server/report/histogram.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::server {
 

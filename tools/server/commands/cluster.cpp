@@ -3,10 +3,10 @@
 
 #include <csignal>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/server/commands/local_cluster.hpp"
 #include "tools/server/disk/data_directory.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {

@@ -4,10 +4,10 @@
 #include <iostream>
 #include <iterator>
 
+#include "scenarios/host/files.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/translation.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {

@@ -9,10 +9,10 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/server/etcd/translation.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

@@ -2,9 +2,9 @@
 #include <csignal>
 #include <system_error>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {

@@ -1,11 +1,11 @@
 // Reads the options that several commands have.
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/config/spellings.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/translation.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

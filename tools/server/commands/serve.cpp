@@ -3,11 +3,11 @@
 #include <fstream>
 #include <iterator>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/report/log.hpp"
 #include "tools/server/server.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 

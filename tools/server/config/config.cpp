@@ -8,13 +8,13 @@
 #include <functional>
 #include <set>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/input.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
 #include "tools/server/config/spellings.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::server {
 

@@ -13,17 +13,17 @@
 #include <utility>
 
 #include "kv/linearizability/recorded/log.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/input.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"
+#include "tools/analysis/server_logs/judge.hpp"
 #include "tools/importers/histories/formats.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
-#include "tools/whitewater/check/server_logs/judge.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/input.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

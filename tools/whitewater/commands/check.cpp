@@ -6,20 +6,20 @@
 #include <optional>
 #include <variant>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/input.hpp"
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/outputs.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "tools/analysis/histories/judge_log.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
-#include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/inputs.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {

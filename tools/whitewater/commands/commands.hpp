@@ -1,7 +1,7 @@
 // The subcommands. Each takes the command-line words after its name and returns an exit code.
 #pragma once
 
-#include "tools/whitewater/support/output/text_lines.hpp"
+#include "scenarios/host/text_lines.hpp"
 
 namespace whitewater::tools {
 

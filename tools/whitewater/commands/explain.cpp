@@ -5,15 +5,15 @@
 #include <map>
 #include <set>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/library.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

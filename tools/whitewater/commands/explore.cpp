@@ -1,12 +1,12 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
-#include "tools/whitewater/campaign/explorer.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
+#include "scenarios/campaign/explorer.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

@@ -1,12 +1,12 @@
 // whitewater format: prints scenario files in canonical form.
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/library.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

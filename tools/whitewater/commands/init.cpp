@@ -4,13 +4,13 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/triage/project/project.hpp"
-#include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -3,14 +3,14 @@
 #include <cctype>
 #include <filesystem>
 
+#include "scenarios/campaign/options/saved_verdict.hpp"
+#include "scenarios/campaign/options/simulation_options.hpp"
+#include "scenarios/campaign/versions/project_build.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/options/saved_verdict.hpp"
-#include "tools/whitewater/campaign/options/simulation_options.hpp"
-#include "tools/whitewater/campaign/versions/project_build.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 
 namespace whitewater::tools {
 

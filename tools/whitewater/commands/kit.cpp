@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/campaign/options/saved_verdict.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/triage/project/project.hpp"
-#include "tools/whitewater/adapters/build/manifest.hpp"
-#include "tools/whitewater/campaign/options/saved_verdict.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

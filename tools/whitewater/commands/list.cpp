@@ -1,14 +1,14 @@
 // whitewater list: prints the names of scenarios and what they are about, or those of Rafts.
 #include <fmt/ranges.h>
 
-#include "tools/whitewater/adapters/build/manifest.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/library.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/text_lines.hpp"
+#include "scenarios/rafts/build/manifest.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -3,15 +3,15 @@
 
 #include <filesystem>
 
-#include "tools/whitewater/campaign/pipeline.hpp"
-#include "tools/whitewater/campaign/runs/situations.hpp"
-#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
+#include "scenarios/campaign/pipeline.hpp"
+#include "scenarios/campaign/runs/situations.hpp"
+#include "scenarios/campaign/summarize/upstream_bugs.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

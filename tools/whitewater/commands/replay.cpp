@@ -1,22 +1,22 @@
 // whitewater replay: repeats a failure or a seed with today's code, and says whether it still
 // fails.
-#include "tools/whitewater/campaign/replay/replay.hpp"
+#include "tools/whitewater/replay/replay.hpp"
 
 #include <filesystem>
 
+#include "scenarios/campaign/plan/reproduction.hpp"
+#include "scenarios/campaign/runs/runs.hpp"
+#include "scenarios/campaign/summarize/summary.hpp"
+#include "scenarios/campaign/versions/base.hpp"
+#include "scenarios/campaign/versions/old_version.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/replay/whose_failure.hpp"
-#include "tools/whitewater/campaign/runs/runs.hpp"
-#include "tools/whitewater/campaign/summarize/summary.hpp"
-#include "tools/whitewater/campaign/versions/base.hpp"
-#include "tools/whitewater/campaign/versions/old_version.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/replay/whose_failure.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

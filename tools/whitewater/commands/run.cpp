@@ -1,13 +1,13 @@
 // whitewater run: runs scenarios and checks the results.
-#include "tools/whitewater/campaign/replay/to_shrink.hpp"
-#include "tools/whitewater/campaign/run_scenarios.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/replay/to_shrink.hpp"
+#include "tools/whitewater/run/run_scenarios.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

@@ -5,8 +5,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "scenarios/host/files.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 

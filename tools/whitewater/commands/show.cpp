@@ -3,13 +3,13 @@
 
 #include <utility>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {

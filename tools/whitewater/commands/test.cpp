@@ -1,10 +1,10 @@
 // whitewater test: tests the Raft of a project, and fails only for what is new.
 #include <filesystem>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/test/test_result.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

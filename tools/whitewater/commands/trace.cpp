@@ -9,17 +9,17 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/export/export.hpp"
+#include "scenarios/host/file_writer.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {

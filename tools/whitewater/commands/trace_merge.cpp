@@ -8,14 +8,14 @@
 #include <filesystem>
 #include <optional>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/importers/journals/merge.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

@@ -3,18 +3,18 @@
 #include <filesystem>
 #include <system_error>
 
+#include "scenarios/campaign/pages/replay_page.hpp"
+#include "scenarios/campaign/save/fault_experiments.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/trace/files/binary.hpp"
-#include "tools/whitewater/campaign/save/fault_experiments.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/pages/replay_page.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 

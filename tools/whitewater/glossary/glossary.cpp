@@ -14,16 +14,16 @@
 #include "raft/invariants/safety/findings.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/advice/budgets/counts.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/library.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/hints/examples.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/excuses.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/adapters/build/manifest.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

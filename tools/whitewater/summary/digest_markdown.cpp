@@ -1,10 +1,10 @@
 // Lays out the final summary for a pull request, and keeps each part within its share of the size.
 #include <fmt/format.h>
 
+#include "scenarios/campaign/summarize/digest.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "scenarios/report/saved_explanation.hpp"
-#include "tools/whitewater/summary/digest.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

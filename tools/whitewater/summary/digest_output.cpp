@@ -7,13 +7,13 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/campaign/summarize/digest.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/outputs.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "tools/whitewater/summary/digest.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

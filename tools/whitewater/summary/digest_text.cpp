@@ -3,12 +3,12 @@
 
 #include <utility>
 
+#include "scenarios/campaign/summarize/digest.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/summary/digest.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

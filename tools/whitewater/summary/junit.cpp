@@ -8,9 +8,9 @@
 #include <sstream>
 #include <utility>
 
+#include "scenarios/campaign/summarize/digest.hpp"
 #include "scenarios/verdict/run_result.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 

@@ -10,12 +10,12 @@
 #include <string>
 #include <string_view>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

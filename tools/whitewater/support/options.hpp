@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "raft/invariants/safety/names.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

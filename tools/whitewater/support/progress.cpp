@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -9,10 +9,10 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
 #include "scenarios/explain/gist.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

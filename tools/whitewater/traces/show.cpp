@@ -11,12 +11,12 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/why/reasons.hpp"
 #include "scenarios/export/text_buffer.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

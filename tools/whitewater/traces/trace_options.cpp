@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/trace/names.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -1,6 +1,6 @@
 // Tests libraries by name and their coverage, with a builder that needs no toolchain.
+#include "scenarios/rafts/build/coverage.hpp"
 #include "tests/tools/whitewater/adapters/support.hpp"
-#include "tools/whitewater/adapters/build/coverage.hpp"
 
 namespace whitewater::tools::libraries_test {
 namespace {

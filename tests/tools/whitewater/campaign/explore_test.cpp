@@ -1,12 +1,12 @@
 // `whitewater explore`, `merge`, and `replay`, as people use them.
 #include <filesystem>
 
+#include "scenarios/campaign/runs/campaign_folder.hpp"
+#include "scenarios/campaign/runs/records.hpp"
+#include "scenarios/host/file_calls.hpp"
+#include "scenarios/host/files.hpp"
 #include "tests/support/scale.hpp"
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/campaign/runs/campaign_folder.hpp"
-#include "tools/whitewater/campaign/runs/records.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/file_calls.hpp"
 
 namespace whitewater::tools::explore_test {
 namespace {

@@ -1,7 +1,7 @@
 // Tests which run a report describes after the search for harm.
+#include "scenarios/campaign/runs/pool_executor.hpp"
+#include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "tests/tools/whitewater/adapters/support.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 
 namespace whitewater::tools::harm_report_test {
 namespace {

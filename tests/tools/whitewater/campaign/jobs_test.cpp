@@ -3,7 +3,7 @@
 
 #include "sim/base/bytes.hpp"
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/campaign/run_scenarios.hpp"
+#include "tools/whitewater/run/run_scenarios.hpp"
 
 namespace whitewater::tools::jobs_test {
 namespace {

@@ -13,7 +13,7 @@
 #include <filesystem>
 #include <string>
 
-#include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "scenarios/campaign/runs/scenario_task.hpp"
 
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
 

@@ -1,9 +1,9 @@
 // Which of many runs `whitewater run` writes to its files.
 #include <filesystem>
 
+#include "scenarios/host/files.hpp"
 #include "sim/trace/files/file.hpp"
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::run_files_test {
 namespace {

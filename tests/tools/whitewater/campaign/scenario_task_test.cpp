@@ -1,5 +1,5 @@
 // Runs scenarios in workers with a consensus that crashes, hangs, or keeps state.
-#include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "scenarios/campaign/runs/scenario_task.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 // Tests the limits at which shrinking ends, and that the report names them.
+#include "scenarios/campaign/runs/pool_executor.hpp"
+#include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "tests/tools/whitewater/adapters/support.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 
 namespace whitewater::tools::work_limits_test {
 namespace {

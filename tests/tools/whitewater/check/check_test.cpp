@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/host/files.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/json.hpp"
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::check_test {
 namespace {

@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "kv/linearizability/recorded/log.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/input.hpp"
 #include "sim/trace/deflate/deflate.hpp"
 #include "tests/tools/whitewater/check/checked.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools::files_test {
 namespace {

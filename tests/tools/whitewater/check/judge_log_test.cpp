@@ -1,5 +1,5 @@
 // Checks of recorded histories: the model, the verdict, and errors.
-#include "tools/whitewater/check/histories/judge_log.hpp"
+#include "tools/analysis/histories/judge_log.hpp"
 #include "tests/tools/importers/read_log.hpp"
 
 #include <gtest/gtest.h>

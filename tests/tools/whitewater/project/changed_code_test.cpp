@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/whitewater/adapters/build/build_process.hpp"
+#include "scenarios/rafts/build/build_process.hpp"
 
 namespace whitewater::tools::changed_code_test {
 namespace {

@@ -1,5 +1,5 @@
 // The forms of a digest, and the common names in it.
-#include "tools/whitewater/summary/digest.hpp"
+#include "scenarios/campaign/summarize/digest.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,10 +4,10 @@
 #include <regex>
 
 #include "raft/invariants/judge/table.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::explain_test {
 namespace {

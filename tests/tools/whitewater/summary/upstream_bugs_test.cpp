@@ -1,5 +1,5 @@
 // A failure resembles a known bug of its library only if both need the same things.
-#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
+#include "scenarios/campaign/summarize/upstream_bugs.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,12 +7,12 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/campaign/summarize/causes.hpp"
+#include "scenarios/campaign/trials/trials.hpp"
+#include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/adapters/build/builder.hpp"
-#include "tools/whitewater/campaign/summarize/causes.hpp"
-#include "tools/whitewater/campaign/trials/trials.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
 namespace {

@@ -1,5 +1,5 @@
 // Scenarios that are named @FOLDER/NAME, and the list of them.
-#include "tools/whitewater/support/library.hpp"
+#include "scenarios/host/library.hpp"
 
 #include <cstdlib>
 

@@ -1,5 +1,5 @@
 // A command never overwrites its input or writes two outputs to one file.
-#include "tools/whitewater/support/outputs.hpp"
+#include "scenarios/host/outputs.hpp"
 
 #include <filesystem>
 

@@ -1,5 +1,5 @@
 // The comparison of two runs: equal events, the first difference, and its consequences.
-#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/analysis/diff/diff.hpp"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

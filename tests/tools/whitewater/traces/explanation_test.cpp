@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/host/load.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
@@ -13,7 +14,6 @@
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools::explanation_test {

@@ -12,8 +12,8 @@
 #include "tests/tools/importers/read_log.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/analysis/histories/judge_log.hpp"
 #include "tools/importers/histories/store_history.hpp"
-#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools::export_test {
 namespace {

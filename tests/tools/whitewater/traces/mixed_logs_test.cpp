@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/analysis/server_logs/judge.hpp"
 
 namespace whitewater::tools::mixed_logs_test {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "tests/tools/whitewater/support.hpp"
-#include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/analysis/server_logs/judge.hpp"
 
 namespace whitewater::tools::server_logs_test {
 namespace {

@@ -7,10 +7,10 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {

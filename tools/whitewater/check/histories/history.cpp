@@ -14,17 +14,17 @@
 
 #include "kv/linearizability/history/history.hpp"
 #include "kv/linearizability/recorded/log.hpp"
+#include "scenarios/host/file_writer.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/text.hpp"
+#include "tools/analysis/histories/doubts.hpp"
+#include "tools/analysis/histories/judge_log.hpp"
 #include "tools/importers/histories/formats.hpp"
-#include "tools/whitewater/check/histories/doubts.hpp"
-#include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Sums up the lines, operations, and fields of a history that the reader ignored.
-#include "tools/whitewater/check/histories/doubts.hpp"
+#include "tools/analysis/histories/doubts.hpp"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

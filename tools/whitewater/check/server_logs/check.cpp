@@ -4,13 +4,13 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/analysis/server_logs/judge.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

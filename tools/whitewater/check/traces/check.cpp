@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/exemption.hpp"
@@ -14,9 +16,7 @@
 #include "scenarios/verdict/substance.hpp"
 #include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {

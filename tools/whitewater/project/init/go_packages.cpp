@@ -6,9 +6,9 @@
 #include <tuple>
 #include <vector>
 
+#include "scenarios/host/files.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::init {
 

@@ -9,12 +9,12 @@
 #include <nlohmann/json.hpp>
 #include <tuple>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/library.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/library.hpp"
 
 namespace whitewater::tools::init {
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::init {
 

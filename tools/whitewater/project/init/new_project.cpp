@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "tools/whitewater/adapters/build/manifest.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/shell.hpp"
+#include "scenarios/rafts/build/manifest.hpp"
 #include "tools/whitewater/project/init/application.hpp"
 #include "tools/whitewater/project/init/dependencies.hpp"
 #include "tools/whitewater/project/init/go_packages.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools::init {
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/rafts/build/manifest.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/adapters/build/manifest.hpp"
 #include "tools/whitewater/project/init/languages.hpp"
 
 namespace whitewater::tools::init {

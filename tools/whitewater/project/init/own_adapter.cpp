@@ -5,10 +5,10 @@
 
 #include <filesystem>
 
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/triage/project/project.hpp"
-#include "tools/whitewater/adapters/build/manifest.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
 
 namespace whitewater::tools::init {
 

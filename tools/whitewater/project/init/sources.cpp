@@ -1,7 +1,7 @@
 // Lists and reads the project's own files.
 #include "tools/whitewater/project/init/sources.hpp"
 
-#include "tools/whitewater/support/files.hpp"
+#include "scenarios/host/files.hpp"
 
 namespace whitewater::tools::init {
 

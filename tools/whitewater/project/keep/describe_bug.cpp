@@ -5,17 +5,17 @@
 
 #include <filesystem>
 
+#include "scenarios/campaign/options/saved_verdict.hpp"
+#include "scenarios/campaign/runs/pool_executor.hpp"
+#include "scenarios/campaign/save/worker_folder_writer.hpp"
+#include "scenarios/campaign/summarize/causes.hpp"
+#include "scenarios/campaign/trials/trials.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/interrupt.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/options/saved_verdict.hpp"
-#include "tools/whitewater/campaign/replay/to_shrink.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/summarize/causes.hpp"
-#include "tools/whitewater/campaign/trials/trials.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/replay/to_shrink.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

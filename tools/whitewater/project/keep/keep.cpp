@@ -6,16 +6,16 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/campaign/options/saved_verdict.hpp"
+#include "scenarios/host/file_writer.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/interrupt.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/project/keep/describe_bug.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/output/file_writer.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -5,8 +5,8 @@
 // second row counts the runs in which most cases were needless.
 #include "tools/whitewater/project/test/baseline.hpp"
 
+#include "scenarios/campaign/options/saved_verdict.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

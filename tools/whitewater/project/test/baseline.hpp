@@ -7,8 +7,8 @@
 #include <map>
 #include <string>
 
+#include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/triage/causes/cause.hpp"
-#include "tools/whitewater/campaign/runs/runs.hpp"
 
 namespace whitewater::tools {
 

@@ -14,13 +14,13 @@
 #include <set>
 
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/campaign/trials/trials.hpp"
 #include "scenarios/run/calm_check.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/swarm/calm_scenario.hpp"
 #include "scenarios/triage/comparison.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/campaign/trials/trials.hpp"
 
 namespace whitewater::tools {
 

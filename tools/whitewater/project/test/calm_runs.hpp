@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/triage/suspect.hpp"
-#include "tools/whitewater/campaign/runs/runs.hpp"
 
 namespace whitewater::tools {
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/campaign/plan/reproduction.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

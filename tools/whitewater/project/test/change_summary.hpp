@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/campaign/pipeline.hpp"
+#include "scenarios/campaign/pipeline.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
 
 namespace whitewater::tools {

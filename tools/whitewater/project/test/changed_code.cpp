@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "scenarios/campaign/versions/project_copy.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/shell.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/versions/project_copy.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/adapters/build/coverage.hpp"
-#include "tools/whitewater/campaign/versions/base_files.hpp"
+#include "scenarios/campaign/versions/base_files.hpp"
+#include "scenarios/rafts/build/coverage.hpp"
 
 namespace whitewater::tools {
 

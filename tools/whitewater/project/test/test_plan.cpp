@@ -7,16 +7,16 @@
 #include <random>
 
 #include "scenarios/adapters/pipe_protocol/pipe.hpp"
+#include "scenarios/campaign/summarize/upstream_bugs.hpp"
+#include "scenarios/campaign/versions/old_version.hpp"
+#include "scenarios/campaign/versions/release.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/load.hpp"
+#include "scenarios/host/outputs.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/verdict/tally.hpp"
-#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
-#include "tools/whitewater/campaign/versions/old_version.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
-#include "tools/whitewater/campaign/versions/release.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
-#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/options/raft_choice.hpp"
 
 namespace whitewater::tools {
 

@@ -4,10 +4,10 @@
 #include <optional>
 #include <vector>
 
+#include "scenarios/campaign/explorer.hpp"
+#include "scenarios/campaign/versions/base.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
-#include "tools/whitewater/campaign/explorer.hpp"
-#include "tools/whitewater/campaign/versions/base.hpp"
 #include "tools/whitewater/project/test/baseline.hpp"
 
 namespace whitewater::tools {

@@ -7,18 +7,18 @@
 #include <filesystem>
 #include <vector>
 
+#include "scenarios/campaign/plan/plan.hpp"
+#include "scenarios/campaign/plan/reproduction.hpp"
+#include "scenarios/campaign/summarize/causes.hpp"
+#include "scenarios/campaign/summarize/digest.hpp"
+#include "scenarios/campaign/summarize/upstream_bugs.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/triage/known_causes.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/campaign/plan/plan.hpp"
-#include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/summarize/causes.hpp"
-#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/project/test/change_summary.hpp"
 #include "tools/whitewater/project/test/unreached.hpp"
-#include "tools/whitewater/summary/digest.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/campaign/plan/reproduction.hpp"
+#include "scenarios/campaign/runs/engine.hpp"
+#include "scenarios/campaign/runs/pool_executor.hpp"
+#include "scenarios/campaign/search.hpp"
+#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/runs/engine.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <optional>
 
-#include "tools/whitewater/campaign/pipeline.hpp"
+#include "scenarios/campaign/pipeline.hpp"
 #include "tools/whitewater/project/test/calm_runs.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
 

@@ -8,16 +8,16 @@
 #include <memory>
 #include <vector>
 
+#include "scenarios/campaign/versions/project_copy.hpp"
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/folders.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/project/test/changed_code.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

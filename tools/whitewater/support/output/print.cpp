@@ -10,11 +10,11 @@
 #include <cstdio>
 #include <cstring>
 
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/exit_code.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

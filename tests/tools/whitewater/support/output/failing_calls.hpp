@@ -4,7 +4,7 @@
 #include <cerrno>
 #include <functional>
 
-#include "tools/whitewater/support/output/file_calls.hpp"
+#include "scenarios/host/file_calls.hpp"
 
 namespace whitewater::tools {
 

@@ -1,14 +1,14 @@
 // A full disk, a crash, or a signal never damages the file that a command replaces.
-#include "tools/whitewater/support/output/file_writer.hpp"
+#include "scenarios/host/file_writer.hpp"
 
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 
+#include "scenarios/host/files.hpp"
 #include "tests/tools/whitewater/support/output/failing_calls.hpp"
 #include "tests/tools/whitewater/support/output/replaced_files.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::file_writer_test {
 namespace {

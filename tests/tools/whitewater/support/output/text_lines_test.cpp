@@ -1,5 +1,5 @@
 // Tests how text is wrapped for a terminal.
-#include "tools/whitewater/support/output/text_lines.hpp"
+#include "scenarios/host/text_lines.hpp"
 
 #include <gtest/gtest.h>
 

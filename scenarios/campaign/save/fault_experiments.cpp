@@ -1,0 +1,81 @@
+// Gives the experiments to one worker, and ends it when their time is up.
+#include "scenarios/campaign/save/fault_experiments.hpp"
+
+#include <chrono>
+
+#include "scenarios/campaign/runs/scenario_task.hpp"
+#include "scenarios/host/interrupt.hpp"
+#include "scenarios/run/missing_features.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// A pool looks at the clock ten times per second, so this stays below one second.
+constexpr std::chrono::milliseconds time_for_experiments{800};
+
+// Thrown through the pool, which then kills its worker. A worker that is merely asked to stop may
+// take another second, such as while a JVM starts.
+struct ExperimentsEnded {};
+
+std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& experiments,
+                                             const scenarios::Scenario& scenario,
+                                             const scenarios::RunOptions& options) {
+    const auto options_for = [&](std::size_t index) {
+        return experiments.options_of(index, options);
+    };
+    const std::size_t count = experiments.inert_faults.size();
+    // The "seeds" that the pool counts are the indices of the experiments.
+    const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
+        return to_bytes(simulate(scenario, {options_for(assignment.seed)},
+                                 {0, options.seed, assignment.should_stop}));
+    };
+    const auto deadline = std::chrono::steady_clock::now() + time_for_experiments;
+    const auto end_if_late = [deadline] {
+        if (is_interrupted() || std::chrono::steady_clock::now() > deadline)
+            throw ExperimentsEnded{};
+        return false;
+    };
+    std::vector<scenarios::RunResult> results;
+    try {
+        programs::Pool pool({{0, 0, count - 1}}, task,
+                            {.batch = count, .is_interrupted = end_if_late});
+        while (const std::optional<programs::Outcome> outcome = pool.next()) {
+            scenarios::RunResult result = answer_of(*outcome).result;
+            if (outcome->death)
+                recover_lost_findings(scenario, options_for(outcome->seed),
+                                      {0, options.seed, end_if_late}, result);
+            results.push_back(std::move(result));
+        }
+    } catch (const ExperimentsEnded&) {
+        return results;  // the other faults stay unknown
+    }
+    return results;
+}
+
+}  // namespace
+
+std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
+                                                           const kv::Explanation& explanation,
+                                                           const scenarios::Scenario& scenario,
+                                                           const scenarios::RunOptions& options) {
+    scenarios::RunOptions seeded = options;
+    seeded.seed = trace.seed;
+    return scenarios::test_faults(trace, explanation,
+                                  [&](const scenarios::FaultExperiments& experiments) {
+                                      return results_of(experiments, scenario, seeded);
+                                  });
+}
+
+std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
+                                                           const kv::Explanation& explanation) {
+    if (!trace.raft.empty() || trace.findings.empty()) return {};
+    const Result<scenarios::Scenario> scenario = scenarios::parse(trace.scenario, "");
+    if (!scenario || !missing_features(*scenario).empty()) return {};
+    scenarios::RunOptions options;
+    options.known = {trace.known.begin(), trace.known.end()};
+    options.fail_on = raft::gravity_named(trace.fail_on);
+    return experiment_with_faults(trace, explanation, *scenario, options);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,17 @@
+// Finds the release of a bundled library from which a project's Raft descends.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/rafts/build/manifest.hpp"
+#include "scenarios/rafts/guest.hpp"
+
+namespace whitewater::tools {
+
+// Returns the release that the guest runs, or those on which its checkout may build, with the
+// newest first. A later release would make each bug that upstream has fixed since look like the
+// fork's. Without any clue, this prints a note, and returns the default.
+std::vector<std::string> releases_behind(const Guest& guest, const LibraryManifest& manifest);
+
+}  // namespace whitewater::tools

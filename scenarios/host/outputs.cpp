@@ -1,0 +1,150 @@
+// Compares each output with the inputs, the other outputs, and the file that it would replace.
+#include "scenarios/host/outputs.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <optional>
+#include <system_error>
+
+#include "scenarios/host/file_writer.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/input.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tools/importers/histories/formats.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Returns true if writing to this name would lose data. Output to /dev/stdout is appended, even if
+// the shell has redirected it to a file.
+bool has_contents(const std::string& name) {
+    std::error_code none;
+    return fs::is_regular_file(name, none) && !fs::is_empty(name, none) &&
+           descriptor_named(name) < 0;
+}
+
+// Returns why the output must not replace the file that has its name, or nullopt if it may.
+std::optional<std::string> reason_to_keep(const OutputFile& output) {
+    if (!has_contents(output.name)) return std::nullopt;
+    const FileKind found = kind_of_file(output.name);
+    if (found == output.kind && found != FileKind::other) return std::nullopt;
+    if (found == FileKind::scenario) return "looks like a scenario";
+    if (found == FileKind::history) return "looks like a history";
+    if (output.source == NameSource::derived) return "this command didn't write";
+    return std::nullopt;
+}
+
+}  // namespace
+
+bool is_one_file(const std::string& a, const std::string& b) {
+    std::error_code none;
+    const bool is_there = fs::exists(a, none) && fs::exists(b, none);
+    if (is_there) return fs::is_regular_file(a, none) && fs::equivalent(a, b, none);
+    return end_of_links(a) == end_of_links(b);
+}
+
+std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options) {
+    std::vector<OutputFile> outputs;
+    for (const std::string& option : options) {
+        if (!parsed.options.contains(option)) continue;
+        const std::string name = text_of(parsed, option.c_str());
+        const FileKind kind = option == "output" ? FileKind::scenario : FileKind::other;
+        outputs.push_back({"--" + option, name, kind});
+        // Standard error can hold any text, so only an earlier trace beside it shows that it is
+        // ours.
+        if (option == "trace" && has_contents(standard_error_file(name)) &&
+            !(has_contents(name) && kind_of_file(name) == FileKind::trace))
+            outputs.push_back({"--trace", standard_error_file(name), kind, NameSource::derived});
+    }
+    return outputs;
+}
+
+std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
+                                      Dash dash) {
+    std::vector<Diagnostic> errors;
+    const auto add_error = [&errors](const OutputFile& output, std::string message) {
+        errors.push_back({{output.option, 0, 0, 1}, std::move(message), ""});
+    };
+    for (std::size_t i = 0; i < outputs.size(); ++i) {
+        const OutputFile& output = outputs[i];
+        if (output.name.empty()) {
+            add_error(output, "the file name is empty");
+            continue;
+        }
+        if (output.name == "-") {
+            if (dash == Dash::is_refused)
+                add_error(output,
+                          "cannot write to standard output; name a file (./- if it is called '-')");
+            continue;
+        }
+        const std::size_t errors_before = errors.size();
+        std::error_code none;
+        const fs::path folder = end_of_links(output.name).parent_path();
+        if (fs::is_directory(output.name, none))
+            add_error(output, fmt::format("cannot write {}: this is a folder", output.name));
+        else if (output.source == NameSource::given && !fs::is_directory(folder, none))
+            add_error(output, fmt::format("cannot write {}: there is no folder {}", output.name,
+                                          folder.string()));
+        for (const std::string& input : inputs)
+            if (is_one_file(output.name, input))
+                add_error(output, fmt::format("writing '{}' would overwrite the input '{}'",
+                                              output.name, input));
+        for (std::size_t earlier = 0; earlier < i; ++earlier)
+            if (is_one_file(output.name, outputs[earlier].name))
+                add_error(output, fmt::format("'{}' is already the output of {}", output.name,
+                                              outputs[earlier].option));
+        if (errors.size() > errors_before) continue;
+        if (const std::optional<std::string> reason = reason_to_keep(output))
+            add_error(output, fmt::format("this would overwrite '{}', which {}; move that file "
+                                          "away, or choose another name for the output",
+                                          output.name, *reason));
+    }
+    return errors;
+}
+
+// Tests the beginning of a file for each format that Whitewater reads or writes.
+
+namespace {
+
+// A user's own page may have the same title, but hardly the same content security policy.
+bool holds_replay_page(std::string_view text) {
+    const std::string_view head = text.substr(0, 2'000);
+    return head.contains("<title>Whitewater</title>") && head.contains("default-src 'none'");
+}
+
+// Markdown with only headings parses as a scenario with only comments, so this requires a step.
+bool holds_scenario(std::string_view text, const std::string& name) {
+    if (name.ends_with(".scenario")) return true;
+    const Result<scenarios::Scenario> scenario = scenarios::parse(text, name);
+    return scenario && !scenario->steps.empty();
+}
+
+// detect_format() alone accepts any JSON, such as an export for Perfetto, and any Markdown.
+bool holds_history(std::string_view text, const std::string& name) {
+    if (name.ends_with(".edn") || name.ends_with(".jsonl"))
+        return linearizability::detect_format(text).has_value();
+    const Result<linearizability::Log> log = linearizability::read_logs({{text, name}});
+    return log && !log->operations.empty();
+}
+
+}  // namespace
+
+FileKind kind_of_file(const std::string& name) {
+    const Result<Bytes> bytes = read_input(name);
+    if (!bytes) return FileKind::other;
+    if (sim::is_binary_trace(*bytes) || sim::is_text_trace(*bytes)) return FileKind::trace;
+    // The readers of histories skip an event that is cut off, so the first MiB is enough.
+    const std::string_view text = as_text(*bytes).substr(0, std::size_t{1} << 20);
+    if (text.starts_with(start_of_campaign_page)) return FileKind::campaign_page;
+    if (holds_replay_page(text)) return FileKind::replay_page;
+    if (holds_scenario(text, name)) return FileKind::scenario;
+    return holds_history(text, name) ? FileKind::history : FileKind::other;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,29 @@
+// Runs a build, and notes the files that its compiler complains about.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/host/text_lines.hpp"
+
+namespace whitewater::tools {
+
+struct BuildOutcome {
+    bool has_succeeded = false;
+    std::vector<std::string> places{};  // the first error in each file, such as "raft.c:12"
+
+    explicit operator bool() const { return has_succeeded; }
+    // Returns the end of a sentence, such as "; the compiler names raft.c:12", or an empty string.
+    std::string places_text() const;
+};
+
+// Runs a shell command in the folder. All its output goes to standard error, because standard
+// output may be JSON. A signal that asks this process to end also ends the command.
+BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command);
+
+// Returns BuildOutcome::places for the output of a compiler for C, C++, Go, Rust, or Java.
+std::vector<std::string> places_of_errors(std::string_view output);
+
+}  // namespace whitewater::tools

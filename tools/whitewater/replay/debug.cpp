@@ -1,0 +1,136 @@
+// Implements `replay --debug`. A first run in a worker finds the call to stop at, because only
+// later events show which call went wrong. A second run in this process stops there.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <fstream>
+
+#include "scenarios/adapters/transport/process_tree.hpp"
+#include "scenarios/campaign/plan/reproduction.hpp"
+#include "scenarios/campaign/runs/pool_executor.hpp"
+#include "scenarios/campaign/save/run_files.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "tools/whitewater/replay/replay.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::CallPart;
+using scenarios::RecordedRun;
+
+namespace {
+
+bool has_debugger() {
+    std::ifstream status("/proc/self/status");
+    for (std::string line; std::getline(status, line);)
+        if (line.starts_with("TracerPid:")) return line != "TracerPid:\t0";
+    return false;
+}
+
+// Waits until the user presses Enter, or standard input ends.
+void await_enter() {
+    char typed = 0;
+    while (::read(STDIN_FILENO, &typed, 1) == 1 && typed != '\n') {
+    }
+}
+
+// Prints a gdb command for each process of the program, and waits for Enter. It lists them all,
+// because the first one is often only a shell.
+void await_debugger_of_program() {
+    const std::vector<pid_t> processes = programs::descendants_of(::getpid()).processes;
+    for (const pid_t process : processes) {
+        std::string name;
+        std::getline(std::ifstream(fmt::format("/proc/{}/comm", process)), name);
+        print_err("  gdb -p {}   # {}\n", process, name);
+    }
+    print_err("{}\n", processes.empty()
+                          ? "The program starts with this call. Press Enter to continue."
+                          : "Attach a debugger, set a breakpoint, and let it continue. Then press "
+                            "Enter here.");
+    await_enter();
+}
+
+// Pauses so that the user can set a breakpoint. A separate program needs a debugger of its own. A
+// Raft in this process stops the debugger that is attached, or else waits for one.
+void stop_for_debugger(const Guest* guest) {
+    if (guest != nullptr && guest->is_program()) return await_debugger_of_program();
+    if (!has_debugger()) {
+        print_err("  gdb -p {}\nAttach a debugger, and let it continue. Then press Enter here.\n",
+                  ::getpid());
+        await_enter();
+        if (!has_debugger()) return;
+    }
+    print_err("Set a breakpoint in the Raft, and continue.\n");
+    // Stop the debugger with SIGTRAP. If the tracer is strace, it passes the signal on, so an empty
+    // handler keeps that from ending the process.
+    const auto earlier_handler = std::signal(SIGTRAP, [](int) {});
+    std::raise(SIGTRAP);
+    std::signal(SIGTRAP, earlier_handler);
+}
+
+void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
+    const scenarios::EventFormatter formatter(run.trace);
+    const auto& records = run.trace.records;
+    const sim::Record* const input = input_of_call(run, call);
+    print_err("stopped at {}, before this call: {} {}\n", to_text(call.time), name_of(call.node),
+              input != nullptr ? formatter.describe_at_node(*input) : call.text);
+    if (event != 0)
+        print_err("it leads to event {}: {}\n", event, formatter.describe(records[event - 1]));
+}
+
+}  // namespace
+
+// Runs the failure twice. The first run, in a worker, records all calls to the Raft, and chooses
+// the one to stop at: that of `event`, or else the one that the explanation blames. The second run
+// is in this process, where a debugger can follow it, and pauses before that call.
+int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
+    const scenarios::Scenario& scenario = options.scenarios.front();
+    RecordedRun recorded{scenario, result_in_new_process(scenario, options)};
+    // There is no trace after Ctrl-C, or if the first event has ended the process.
+    const bool has_trace =
+        !record_with_calls(recorded, run_options(options)).value_or(Bytes()).empty();
+    if (has_trace) recorded.explanation = explanation_of(recorded.trace);
+    if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
+    if (event && (*event == 0 || *event > recorded.trace.records.size()))
+        return report_errors(
+            {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
+                                            recorded.trace.records.size()))});
+    const bool has_failed = !recorded.result.findings.empty();
+    std::optional<std::size_t> stop;  // an index into `recorded.calls`
+    if (event)
+        stop = call_of_event(recorded, *event);
+    else if (has_failed)
+        stop = call_of_cause(recorded);
+    if (event && !stop)
+        return report_errors(
+            {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
+    if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
+    // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
+    // may have left no event.
+    if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
+
+    sim::Trace trace;  // CallTap needs one
+    scenarios::RunOptions options_here = run_options(options);
+    options_here.trace = &trace;
+    std::size_t calls_seen = 0;
+    const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
+        if (calls_seen++ != stop) return;  // without a `stop`, the run never pauses
+        announce_stop(recorded, call, *event);
+        stop_for_debugger(options.guest.get());
+    });
+    const scenarios::RunResult result = run_here(scenario, options_here);
+    const std::string command =
+        command_to_run(options, scenario.source.file, {result.seed, result.seed});
+    if (result.findings.empty())
+        print_wrapped(headline(scenario, result) + "\n");
+    else
+        RunFiles(options).print_failure(
+            0, options.verbose ? result : without_verbose_details(result), command);
+    return exit_code(result.verdict);
+}
+
+}  // namespace whitewater::tools
