@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -86,4 +86,4 @@ sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace) {
     return saved;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -5,7 +5,7 @@
 
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Returns the finding that a state differs at this event, or null.
 const sim::TraceFinding* divergence_at(sim::Seq event, const sim::Trace& trace);
@@ -17,4 +17,4 @@ std::string differing_part(const sim::TraceFinding& divergence, const sim::Trace
 // be the cause: etcd may lose a key while it restores a snapshot, and differ only much later.
 sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

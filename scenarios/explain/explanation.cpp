@@ -8,9 +8,6 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
-#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/builder/related_violations.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
 #include "scenarios/explain/diverged_state.hpp"
@@ -23,7 +20,7 @@
 #include "sim/faults/kinds.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -44,7 +41,7 @@ std::optional<Sentence> start_in_other_version(const sim::Trace& trace) {
         if (event.node != server) continue;
         if (event.kind == sim::Kind::crash) has_lost_power = is_power_loss(CrashStyle{event.label});
         if (event.kind != sim::Kind::boot) continue;
-        previous = std::exchange(version, version_in(trace.details_of(event.seq)));
+        previous = std::exchange(version, kv::version_in(trace.details_of(event.seq)));
         start = event.seq;
     }
     if (previous.empty() || previous == version || has_lost_power) return std::nullopt;
@@ -164,7 +161,7 @@ Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, si
     // held.
     if (std::ranges::any_of(trace.records, of_kind(sim::Kind::file_call)))
         drop_statements(steps, [](const Statement& told) { return told.topic == Topic::disk; });
-    if (traits_in(trace).has_own_state) drop_effects(steps);
+    if (kv::traits_in(trace).has_own_state) drop_effects(steps);
     Explanation explanation;
     std::erase_if(steps, [&](const Step& step) {
         return has_statement(
@@ -304,7 +301,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     if (!lead && !story.losses.empty()) lead = story.losses.front();
     if (!explanation.is_decision && lead) {
         explanation.cause = lead->events.front();
-        explanation.gist = first_sentence_of(lead->text);
+        explanation.gist = kv::first_sentence_of(lead->text);
         explanation.check.clear();
     }
     name_differing_part(explanation, trace);
@@ -384,16 +381,16 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
 }  // namespace
 
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
-    const raft::TermNotation notation(traits_in(trace));
+    const raft::TermNotation notation(kv::traits_in(trace));
     return with_evidence(confirmed_steps(steps, trace, 0), trace);
 }
 
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
-    const raft::TermNotation notation(traits_in(trace));
+    const raft::TermNotation notation(kv::traits_in(trace));
     Explanation explanation = story_of(trace, detected);
     if (detected.contradiction() != nullptr)
         explanation.wrong_answer = detected.contradiction()->headline;
     return explanation;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -7,7 +7,7 @@
 
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // One step of an explanation in words.
 struct Sentence {
@@ -78,4 +78,4 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
 // Puts the steps into words, except those that the trace refutes.
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

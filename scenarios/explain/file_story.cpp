@@ -12,13 +12,12 @@
 #include <tuple>
 #include <vector>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -273,7 +272,7 @@ class FileHistory {
         std::vector<std::string> parts{fmt::format("term {}", raft::Term{state.term})};
         if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
         if (state.a != 0) parts.push_back(fmt::format("its log up to entry {}", state.a));
-        const std::string words = "promised " + joined(parts);
+        const std::string words = "promised " + kv::joined(parts);
         last_saved_index_ = state.a;
         if (std::exchange(has_failed_, false)) return;
         add_once(state.seq, words);
@@ -320,7 +319,7 @@ class FileHistory {
         if (const std::size_t others = lost_.size() - sentences.size();
             others > 0 && !sentences.empty())
             sentences.back().text +=
-                fmt::format(" It also hit {} other {}.", others, plural("change", others));
+                fmt::format(" It also hit {} other {}.", others, kv::plural("change", others));
         // If the last start was the first to meet some damage, that is the likeliest cause.
         if (damage_ > start_before_last_) sentences.insert(sentences.begin(), damage_sentence());
         if (removal_ == 0) return sentences;
@@ -434,4 +433,4 @@ std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& tra
     return sentences;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -6,7 +6,7 @@
 
 #include "scenarios/explain/explanation.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // The file calls of one server that led to a storage failure, and the changes that it lost.
 struct FileStory {
@@ -33,4 +33,4 @@ FileStory file_story(const sim::Trace& trace);
 // Returns the file calls and the lost changes as sentences of an explanation.
 std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

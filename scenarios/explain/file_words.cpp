@@ -9,7 +9,7 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -62,7 +62,7 @@ std::string fill_in_file_call(const char* form, const sim::Record& call, std::st
     const auto paths = paths_in(call, text);
     return fmt::format(fmt::runtime(form), fmt::arg("path", printable(paths.first)),
                        fmt::arg("to", printable(paths.second)), fmt::arg("a", call.a),
-                       fmt::arg("bytes", fmt::format("{} {}", call.b, plural("byte", call.b))));
+                       fmt::arg("bytes", fmt::format("{} {}", call.b, kv::plural("byte", call.b))));
 }
 
 // Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,
@@ -124,4 +124,4 @@ std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss)
                        row_or_last(file_fate_forms, loss.b).sentence);
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

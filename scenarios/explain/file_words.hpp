@@ -8,7 +8,7 @@
 #include "sim/base/file_change.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Returns true if the event begins or ends a sync. REQUIRES: it is one of the file_* events.
 inline bool is_file_sync(const sim::Record& event) {
@@ -34,4 +34,4 @@ const char* file_fate_word(const sim::Record& loss);
 // is left of it. REQUIRES: `loss.a` is an earlier event.
 std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -5,12 +5,11 @@
 #include <set>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/phrases.hpp"
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/diverged_state.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -147,7 +146,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
         for (const NodeId server : divergence->servers)
             essential.push_back(last_restore(server, cause - 1, trace));
     }
-    if (traits_in(trace).has_own_state)
+    if (kv::traits_in(trace).has_own_state)
         for (const sim::Seq seq : cited) {
             const sim::Record& event = trace.records[seq - 1];
             if (has_kind(event, TraceKind::observed) || seq == cause)
@@ -172,4 +171,4 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
     return evidence;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

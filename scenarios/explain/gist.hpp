@@ -6,7 +6,7 @@
 
 #include "scenarios/explain/explanation.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Fills in the explanation's `gist`, `check`, and `rule` from the step of its cause. They stay
 // empty if the step has neither a wrong decision nor a violation.
@@ -26,4 +26,4 @@ bool has_stopped_unexplained(const Explanation& explanation, const sim::Trace& t
 // that is the event itself.
 sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

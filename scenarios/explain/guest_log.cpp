@@ -5,14 +5,11 @@
 
 #include <map>
 
-#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::kv {
-
-using sim::Record;
-using sim::Seq;
+namespace whitewater::explain {
 
 namespace {
 
@@ -83,4 +80,4 @@ std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     return lines;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

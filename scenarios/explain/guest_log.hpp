@@ -7,7 +7,7 @@
 
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // The diagnostic output (not the Raft log) of a Raft that runs through an adapter.
 class GuestLog {
@@ -29,4 +29,4 @@ class GuestLog {
     std::set<sim::Seq> taken_;  // the inputs whose lines were returned
 };
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

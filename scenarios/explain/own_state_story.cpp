@@ -7,12 +7,11 @@
 #include <map>
 #include <set>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -85,7 +84,7 @@ class OwnStateStory {
         if (trace_.is_election(event.seq)) return Topic::election;
         const Call* call = has_kind(event, result) ? trace_.call(event.op) : nullptr;
         if (call != nullptr &&
-            OperationKind{trace_.event(call->invoke).label} != OperationKind::get)
+            kv::OperationKind{trace_.event(call->invoke).label} != kv::OperationKind::get)
             return Topic::write;
         if (!involved_.contains(event.node)) return std::nullopt;
         if (has_kind(event, snapshot_loaded)) return Topic::snapshot;
@@ -117,7 +116,7 @@ class OwnStateStory {
         if (trace_.is_election(event.seq))
             return node + " became leader" +
                    (event.term == 0 ? "." : fmt::format(" of term {}.", raft::Term{event.term}));
-        if (is_request_to_force(event))
+        if (kv::is_request_to_force(event))
             return fmt::format("An operator gave up all members but {}.",
                                list_of(trace_.details(event.seq).nodes(sim::DetailKey::nodes)));
         if (has_kind(event, TraceKind::forced))
@@ -134,9 +133,9 @@ class OwnStateStory {
                                place_of(event.seq));
         if (has_kind(event, TraceKind::result) && ResultWord{event.label} == ResultWord::timeout)
             return fmt::format("{} never learned the outcome of {}.", node,
-                               quoted_request(trace_.request(event.op)));
+                               kv::quoted_request(trace_.request(event.op)));
         const std::string plain = trace_.happened(event.seq).text;
-        if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
+        if (has_kind(event, TraceKind::result) && !is_success(event) && text == kv::never_happened)
             return plain + " The servers promised that it never happened.";
         return event.kind == Kind::crash ? plain + activity_at(event) + losses_of(event) : plain;
     }
@@ -146,7 +145,7 @@ class OwnStateStory {
         if (end.kind != Kind::crash) return false;
         const Seq forced = trace_.next(end.node, end.seq, of_kind(TraceKind::forced));
         return forced != 0 && trace_.event(forced).time == end.time &&
-               trace_.previous(nobody, forced, is_request_to_force) < end.seq;
+               trace_.previous(nobody, forced, kv::is_request_to_force) < end.seq;
     }
 
     std::string place_of(Seq stall) const {
@@ -167,7 +166,7 @@ class OwnStateStory {
             const auto age = static_cast<std::uint64_t>((crash.time - event.time).us);
             if (age == 0 && event.kind == Kind::send && is_client(event.peer))
                 return fmt::format(" It had just answered {}.",
-                                   operation_text(event.peer, trace_.request(event.op)));
+                                   kv::operation_text(event.peer, trace_.request(event.op)));
             if (has_kind(event, TraceKind::stalled) && age < event.a) stalls[event.a - age] = seq;
         }
         return stalls.empty() ? ""
@@ -182,9 +181,9 @@ class OwnStateStory {
             if (FileChange::Kind{trace_.event(seq).label} == FileChange::Kind::write &&
                 paths.size() < most)
                 paths.insert(fmt::format("'{}'", trace_.text(seq)));
-        return paths.empty()
-                   ? ""
-                   : " The power loss hit writes to " + joined({paths.begin(), paths.end()}) + ".";
+        return paths.empty() ? ""
+                             : " The power loss hit writes to " +
+                                   kv::joined({paths.begin(), paths.end()}) + ".";
     }
 
     const TraceIndex& trace_;
@@ -235,7 +234,7 @@ Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violat
 
 // The usual story follows terms and entries, but a forced cluster uses those of the old one again.
 bool fails_after_force(const sim::Trace& trace, const DetectedViolations& detected) {
-    const auto force = std::ranges::find_if(trace.records, is_request_to_force);
+    const auto force = std::ranges::find_if(trace.records, kv::is_request_to_force);
     if (force == trace.records.end()) return false;
     const raft::Violation* grave = first_serious_violation(detected.findings);
     return grave == nullptr || grave->event > force->seq;
@@ -244,7 +243,7 @@ bool fails_after_force(const sim::Trace& trace, const DetectedViolations& detect
 }  // namespace
 
 bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& detected) {
-    const raft::Traits traits = traits_in(trace);
+    const raft::Traits traits = kv::traits_in(trace);
     if (traits.hides_log || fails_after_force(trace, detected)) return true;
     if (const raft::Violation* grave = first_serious_violation(detected.findings))
         return raft::check_named(grave->property) == raft::Check::agreed_observations;
@@ -287,4 +286,4 @@ std::string observation_phrase(std::uint64_t position, std::string_view text,
     return words;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

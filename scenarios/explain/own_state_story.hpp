@@ -3,7 +3,7 @@
 
 #include "scenarios/explain/explanation.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Returns true if the failure lies in a state machine or a log that we can't see. Then Raft's rules
 // can't explain it, and own_state_story() must.
@@ -17,4 +17,4 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
 // Describes an `observed` event, such as `"put x" at position 3 of 'revision'`.
 std::string observation_phrase(std::uint64_t position, std::string_view text, sim::Details details);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -77,7 +77,7 @@ class RepeatedMessages {
 // Selects a chain of causes, and what each cause did before it led to the next one. For example, a
 // node's vote explains its reply, although the trace doesn't name the vote as the reply's cause.
 std::vector<bool> causes_with_side_effects(const Trace& trace, Seq last,
-                                           const EventFormatter& formatter) {
+                                           const explain::EventFormatter& formatter) {
     std::vector<bool> selected(trace.records.size(), false);
     for (Seq seq = last; seq != 0; seq = trace.records[seq - 1].cause) {
         selected[seq - 1] = true;
@@ -93,18 +93,19 @@ std::vector<bool> causes_with_side_effects(const Trace& trace, Seq last,
 // Returns true if the filter's level of detail includes the event. Call it for each event in order,
 // because repeated messages depend on earlier ones.
 bool is_at_detail_level(const Record& record, const EventFilter& filter,
-                        const EventFormatter& formatter, RepeatedMessages& messages) {
+                        const explain::EventFormatter& formatter, RepeatedMessages& messages) {
     // A user who names kinds with --kind wants all events of them, even repeated heartbeats.
     if (filter.detail == EventFilter::Detail::everything || !filter.kinds.empty()) return true;
-    const Importance importance = formatter.importance(record);
-    if (filter.detail == EventFilter::Detail::summary) return importance == Importance::milestone;
-    if (importance == Importance::unless_repeated && messages.is_new(record)) return true;
+    const explain::Importance importance = formatter.importance(record);
+    if (filter.detail == EventFilter::Detail::summary)
+        return importance == explain::Importance::milestone;
+    if (importance == explain::Importance::unless_repeated && messages.is_new(record)) return true;
     // The text of a heartbeat may have a counter, which doesn't make it a new message.
     if (filter.with_remarks && messages.has_new_text(record) &&
         (record.kind != sim::Kind::send || formatter.is_unknown_message(record)))
         return true;
-    if (importance == Importance::unless_repeated) return false;
-    if (importance != Importance::minor) return formatter.is_notable(record);
+    if (importance == explain::Importance::unless_repeated) return false;
+    if (importance != explain::Importance::minor) return formatter.is_notable(record);
     // A delivery is minor, so it appears only on request, and only if its send was no repetition.
     return filter.with_arrivals && record.kind == sim::Kind::deliver &&
            messages.was_new(record.msg);
@@ -151,7 +152,7 @@ std::string unknown_kind(const std::string& kind, const std::vector<std::string_
 // option: the level of detail, the nodes, the kinds, and the span of time. With --why, only the
 // chain of causes is selected, at any level of detail.
 std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
-                                  const EventFormatter& formatter) {
+                                  const explain::EventFormatter& formatter) {
     constexpr std::size_t possible_kinds = 256;  // a kind has one byte
     std::vector<bool> is_kind_wanted(possible_kinds, filter.kinds.empty());
     for (const sim::Schema::KindRow& row : trace.schema.kinds)

@@ -39,7 +39,7 @@ struct EventFilter {
 // Returns, for each event (the first at index 0), whether the filter includes it.
 // REQUIRES: filter_errors() returned nothing.
 std::vector<bool> selected_events(const sim::Trace& trace, const EventFilter& filter,
-                                  const EventFormatter& formatter);
+                                  const explain::EventFormatter& formatter);
 
 // Returns an error for each event, kind, and node that the filter names but the trace doesn't have.
 // `file` is the trace's name.

@@ -44,7 +44,7 @@ void write_perfetto(const sim::Trace& trace, const EventFilter& filter, const Te
 // ones. If the filter selects everything, it shows the last ones before the failure or the end of
 // the run. Notes say where events are missing. Returns the number of events left out.
 std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
-                          const MermaidSize& size, const TextOut& out);
+                          const explain::MermaidSize& size, const TextOut& out);
 
 // Writes the operations of the clients as JSON Lines (tools/docs/histories.md).
 // `whitewater check` gives this history the same verdict as the trace. If the trace has no history,

@@ -4,11 +4,12 @@
 namespace whitewater::scenarios {
 
 std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
-                          const MermaidSize& size, const TextOut& out) {
-    const DiagramContent content{selected_events(trace, filter, EventFormatter(trace)),
-                                 filter.selects_everything()};
+                          const explain::MermaidSize& size, const TextOut& out) {
+    const explain::DiagramContent content{
+        selected_events(trace, filter, explain::EventFormatter(trace)),
+        filter.selects_everything()};
     std::string text;
-    const std::size_t left_out = draw_diagram(trace, content, size, text);
+    const std::size_t left_out = explain::draw_diagram(trace, content, size, text);
     out(text);
     return left_out;
 }

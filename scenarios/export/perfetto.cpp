@@ -125,14 +125,15 @@ class PerfettoEvents {
 class PerfettoStates {
   public:
     // Keeps references to all arguments.
-    PerfettoStates(const EventFormatter& formatter, const EventFilter& filter,
+    PerfettoStates(const explain::EventFormatter& formatter, const EventFilter& filter,
                    PerfettoEvents& events)
         : formatter_(formatter), filter_(filter), events_(events) {}
 
     // Begins or ends the slices that this event affects. A slice is a bar in Perfetto's timeline: a
     // sync of a disk, an operation of a client, or a server's role. `text` is the event's text.
     void follow(const Record& record, std::string_view text) {
-        const std::string label(word_in(names().of(record.kind).label.words, record.label));
+        const std::string label(
+            explain::word_in(names().of(record.kind).label.words, record.label));
         const Time now = record.time;
         // In the events of a sync, `label` is the file and `b` is the ticket that pairs them.
         const Key sync{record.node, record.label, record.b};
@@ -140,7 +141,7 @@ class PerfettoStates {
         if (record.kind == Kind::sync_done) end(syncs_.extract(sync), now, "durable");
         if (record.kind == Kind::sync_failed) end(syncs_.extract(sync), now, "failed");
         // The events of a sync by a file call have no ticket. Its end names the call as its cause.
-        if (record.kind == Kind::file_call && kv::is_file_sync(record))
+        if (record.kind == Kind::file_call && explain::is_file_sync(record))
             begin(syncs_, {record.node, record.label, record.seq}, record,
                   fmt::format("sync {}", text));
         if (record.kind == Kind::file_synced || record.kind == Kind::file_error)
@@ -216,7 +217,7 @@ class PerfettoStates {
 
     const sim::Names& names() const { return formatter_.names(); }
     std::string role_of(const Server& server) const {
-        return printable(word_in(roles_, server.role));
+        return printable(explain::word_in(roles_, server.role));
     }
 
     bool is_shown(NodeId id, const char* first_kind, const char* last_kind) const {
@@ -277,7 +278,7 @@ class PerfettoStates {
         if (until >= point.time) events_.slice(point, until - point.time, label);
     }
 
-    const EventFormatter& formatter_;
+    const explain::EventFormatter& formatter_;
     const EventFilter& filter_;
     PerfettoEvents& events_;
     std::optional<std::uint64_t> role_field_ = names().fields().number("role");
@@ -326,8 +327,9 @@ using Arrow = std::pair<sim::Seq, sim::Seq>;
 std::vector<Arrow> arrows_in(const Trace& trace, const std::vector<bool>& wanted) {
     std::vector<Arrow> arrows;
     for (const Record& end : trace.records)
-        if (ends_message(end) && end.msg != 0 && end.msg < end.seq && wanted[end.seq - 1] &&
-            wanted[end.msg - 1] && trace.records[end.msg - 1].kind == Kind::send)
+        if (explain::ends_message(end) && end.msg != 0 && end.msg < end.seq &&
+            wanted[end.seq - 1] && wanted[end.msg - 1] &&
+            trace.records[end.msg - 1].kind == Kind::send)
             arrows.emplace_back(end.msg, end.seq);
     std::ranges::sort(arrows);
     return arrows;
@@ -354,15 +356,15 @@ struct MessageLayout {
 
 // Writes one event. A send, a delivery, or a loss is a slice of one microsecond, because Perfetto's
 // arrows connect only slices. Any other event is an instant.
-void write_event(const Record& record, const EventFormatter& formatter, MessageLayout layout,
-                 PerfettoEvents& events) {
+void write_event(const Record& record, const explain::EventFormatter& formatter,
+                 MessageLayout layout, PerfettoEvents& events) {
     std::string kind(formatter.kind_of(record));
     // The kind becomes the category, which PerfettoEvents writes into the JSON without escaping.
     for (char& c : kind)
         if (c == ' ' || c == '"' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '_';
     const PerfettoLabel label{formatter.describe_at_node(record), kind,
                               args_of(record, formatter.describe(record))};
-    if (record.kind != Kind::send && !ends_message(record)) {
+    if (record.kind != Kind::send && !explain::ends_message(record)) {
         using enum PerfettoEvents::Scope;
         const Track own_track = record.kind == Kind::disk_write || record.kind == Kind::file_call
                                     ? Track::disk
@@ -398,7 +400,7 @@ void write_names(NodeId id, std::size_t lanes, PerfettoEvents& events) {
 // change of state updates the open slices, even if the filter leaves it out, so that those stay
 // correct.
 void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffer& buffer) {
-    const EventFormatter formatter(trace);
+    const explain::EventFormatter formatter(trace);
     const raft::TermNotation notation(kv::traits_in(trace));
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);
     const std::vector<Arrow> arrows = arrows_in(trace, wanted);

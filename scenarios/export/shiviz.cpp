@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/export/text_buffer.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -86,7 +86,7 @@ std::string one_line(std::string_view text) {
 // Writes the selected events as a log for the viewer ShiViz: one line for each, with its vector
 // clock, from which ShiViz draws the arrows between hosts.
 void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& out) {
-    const EventFormatter formatter(trace);
+    const explain::EventFormatter formatter(trace);
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);
     const std::vector<NodeId> hosts = hosts_in(trace);
     TextBuffer buffer(out);

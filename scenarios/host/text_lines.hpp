@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/explain/events/words.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::tools {
 
@@ -16,7 +16,6 @@ namespace whitewater::tools {
 using Words = std::vector<std::string>;
 
 // NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
-using scenarios::shell_word;
 // NOLINTEND(misc-unused-using-decls)
 
 // Splits the text at each separator. A separator at its end adds no empty piece.
@@ -32,9 +31,6 @@ std::string take_comment(std::string_view& scenario);
 std::string counted(std::uint64_t count, const char* what);
 
 // NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
-using scenarios::time_with_six_decimals;
-using scenarios::without_first_comment;
-using scenarios::wrapped;
 // NOLINTEND(misc-unused-using-decls)
 
 // Wraps each line of the text. The rest of a line is indented by `extra_indent` spaces more than

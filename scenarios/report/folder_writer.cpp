@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
@@ -16,13 +15,14 @@
 #include "scenarios/run/storm.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-bool begins_with_violation_of(const kv::Explanation& story, const Finding& finding) {
-    for (const kv::Sentence& sentence : story.sentences)
+bool begins_with_violation_of(const explain::Explanation& story, const Finding& finding) {
+    for (const explain::Sentence& sentence : story.sentences)
         if (!sentence.check.empty()) return sentence.check == finding.name;
     return false;
 }

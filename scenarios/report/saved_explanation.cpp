@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "sim/base/words.hpp"
 #include "sim/trace/files/binary.hpp"
 
 namespace whitewater::scenarios {

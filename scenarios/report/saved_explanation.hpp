@@ -14,7 +14,7 @@ struct SavedExplanation {
     std::string shrunk_scenario;  // without its first comment; empty for the original
     // Empty if the trace is missing, damaged, or too large to explain in a moment.
     std::optional<ShortExplanation> opening;
-    kv::Explanation story;
+    explain::Explanation story;
 };
 
 SavedExplanation explanation_in(const FailureFolder& folder);

@@ -6,8 +6,8 @@
 #include <charconv>
 #include <sstream>
 
-#include "scenarios/explain/events/words.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::testing {
 
@@ -33,7 +33,7 @@ std::string in_one_line(const test::detail::Objection& assertion) {
         assertion.file.empty() ? "" : "in " + place_text(assertion.file, assertion.line) + ":";
     std::istringstream words(assertion.message);
     for (std::string word; words >> word;) text += (text.empty() ? "" : " ") + word;
-    return scenarios::cut_to(printable(text), most_bytes);
+    return cut_to(printable(text), most_bytes);
 }
 
 }  // namespace whitewater::testing

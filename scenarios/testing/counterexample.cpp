@@ -8,7 +8,6 @@
 #include <fstream>
 #include <string>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/report/folder_writer.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
@@ -18,13 +17,13 @@
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 #include "sim/trace/files/binary.hpp"
 
 namespace whitewater::testing {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
-using scenarios::shell_word;
 
 namespace {
 
@@ -121,7 +120,7 @@ std::string for_terminal(const std::string& lines, std::size_t indent) {
     constexpr std::size_t longest_line = 1'000;
     std::string text;
     for (const std::string_view line : lines_of(lines))
-        text += std::string(indent, ' ') + scenarios::cut_to(line, longest_line) + '\n';
+        text += std::string(indent, ' ') + cut_to(line, longest_line) + '\n';
     return text;
 }
 
@@ -209,7 +208,7 @@ std::string save_counterexample(scenarios::JudgedRun found, scenarios::Shrunk sh
     // The latest run was the shrunk one.
     const std::string calls = test.calls != nullptr && is_saved ? test.calls->list_of_calls() : "";
     if (!calls.empty()) message += "The calls, in the order of the log:\n" + for_terminal(calls, 2);
-    message += "\n" + for_terminal(scenarios::without_first_comment(text), 0);
+    message += "\n" + for_terminal(without_first_comment(text), 0);
     message += fmt::format("\n  id: {}\n", shrunk.finding.id);
     if (!has_original) return message + fmt::format("It could not be saved in {}.\n", folder);
     if (!is_saved)

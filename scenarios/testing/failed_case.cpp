@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
@@ -14,6 +13,7 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::test::detail {
 
@@ -78,7 +78,7 @@ std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
                         to_text(finding.at), indented(printable_lines(failed.objection.message)));
     if (!end.values.empty())
         text += "The generated values were:\n" +
-                indented(printable_lines(scenarios::cut_to(end.values, most_bytes_of_values)));
+                indented(printable_lines(cut_to(end.values, most_bytes_of_values)));
     return text;
 }
 
@@ -119,11 +119,10 @@ scenarios::Scenario simplest_start(const scenarios::JudgedRun& found, const Case
 
 // Returns the variable with which the test runs nothing but the case of its report.
 std::string choice_of_folder(const std::string& name) {
-    return "WHITEWATER_REPLAY=" + scenarios::shell_word(testing::folder_of_test(name));
+    return "WHITEWATER_REPLAY=" + shell_word(testing::folder_of_test(name));
 }
 std::string choice_of_case(const SearchEnd& end) {
-    return end.reproduction.empty() ? ""
-                                    : "WHITEWATER_CASE=" + scenarios::shell_word(end.reproduction);
+    return end.reproduction.empty() ? "" : "WHITEWATER_CASE=" + shell_word(end.reproduction);
 }
 
 }  // namespace
@@ -174,8 +173,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
             opening_of(failed, end), log_in(end),
             finding.id == scenarios::failed_property
                 ? ""
-                : fmt::format("{}: {}\n", finding.id,
-                              printable(scenarios::cut_to(finding.sentence, 1'000))),
+                : fmt::format("{}: {}\n", finding.id, printable(cut_to(finding.sentence, 1'000))),
             parsed.errors().front().message, case_command);
     const scenarios::Scenario& scenario = *parsed;
     if (finding.verdict == Verdict::undecided || finding.verdict == Verdict::vacuous)

@@ -8,7 +8,6 @@
 #include <string>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/counterexample.hpp"
@@ -20,6 +19,7 @@
 #include "scenarios/verdict/substance.hpp"
 #include "scenarios/verdict/tally.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::test::detail {
 

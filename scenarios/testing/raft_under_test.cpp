@@ -11,13 +11,13 @@
 
 #include "scenarios/adapters/pipe_protocol/pipe.hpp"
 #include "scenarios/adapters/shared_object.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "scenarios/triage/project/project.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::testing {
 
@@ -56,7 +56,7 @@ void use_our_raft() {
 void use_adapter(const std::string& file) {
     const bool is_program = !programs::is_shared_object(file);
     if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
-    const std::string command = scenarios::shell_word(file);
+    const std::string command = shell_word(file);
     const Result<const ww_raft*> raft =
         is_program ? programs::open_pipe(command) : programs::load_shared_object(file);
     if (!raft) throw std::runtime_error(raft.errors().front().message);
@@ -132,9 +132,8 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
     if (source.is_empty()) return ProjectAdapter{};
 
     const char* const program = std::getenv("WHITEWATER");
-    const std::string command =
-        fmt::format("{} kit adapter {}", scenarios::shell_word(program ? program : "whitewater"),
-                    scenarios::shell_word(file));
+    const std::string command = fmt::format(
+        "{} kit adapter {}", shell_word(program ? program : "whitewater"), shell_word(file));
     const nlohmann::json answer =
         nlohmann::json::parse(scenarios::output_of_command(command).value_or(""), nullptr, false);
     if (!answer.is_object())

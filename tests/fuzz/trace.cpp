@@ -39,8 +39,8 @@ void check_writing(const sim::Trace& trace) {
 // Checks that each sentence of the explanation refers to existing events.
 void explain(const sim::Trace& trace, const kv::OfflineJudgement& judgement) {
     const linearizability::Verdict history = linearizability::check(judgement.history, budget);
-    const kv::Explanation explanation = kv::explain(trace, {judgement.findings, history});
-    for (const kv::Sentence& sentence : explanation.sentences) {
+    const explain::Explanation explanation = explain::explain(trace, {judgement.findings, history});
+    for (const explain::Sentence& sentence : explanation.sentences) {
         CHECK(!sentence.text.empty() && !sentence.events.empty());
         for (const sim::Seq seq : sentence.events) CHECK(seq >= 1 && seq <= trace.records.size());
     }

@@ -137,7 +137,7 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         if (server.syncs++ == 0) server.sync_began = now_;
     } else if (record.kind == Kind::file_call) {
         // A store may need several syncs in a row for one change.
-        if (kv::is_file_sync(record) && server.syncs++ == 0 && server.synced < now_)
+        if (explain::is_file_sync(record) && server.syncs++ == 0 && server.synced < now_)
             server.sync_began = now_;
     } else if (record.kind == Kind::sync_done || record.kind == Kind::file_synced) {
         --server.syncs;
@@ -145,7 +145,7 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         if (now_ - server.sync_began > raft.heartbeat / 2) server.slow_sync_ended = now_;
     } else {
         // A failed sync ends with one of these events, in place of `file_synced` or `sync_done`.
-        if (record.kind == Kind::file_error && kv::is_file_sync(record)) --server.syncs;
+        if (record.kind == Kind::file_error && explain::is_file_sync(record)) --server.syncs;
         if (record.kind == Kind::file_error) server.last_file_error = record.seq;
         if (record.kind == Kind::sync_failed) {
             server.has_failed_save = true;

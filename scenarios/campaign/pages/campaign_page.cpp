@@ -17,11 +17,11 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/campaign/pages/campaign_style.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::tools {
 
@@ -177,8 +177,7 @@ std::string picture_of(const std::vector<scenarios::ShortExplanation::Event>& ev
     for (const scenarios::ShortExplanation::Event& event : events)
         rows += fmt::format("<li{}>{}<span>{}</span> <small>{}</small></li>\n",
                             event.is_cause ? " class=\"cause\"" : "", lanes.row(event.record),
-                            html_of(event.sentence),
-                            scenarios::time_with_six_decimals(event.record.time));
+                            html_of(event.sentence), time_with_six_decimals(event.record.time));
     return fmt::format("<figure style=\"--lanes: {}\"><div>{}</div><ol>{}</ol></figure>\n",
                        lanes.count(), lanes.names(), rows);
 }

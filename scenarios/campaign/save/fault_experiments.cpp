@@ -56,7 +56,7 @@ std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& 
 }  // namespace
 
 std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
-                                                           const kv::Explanation& explanation,
+                                                           const explain::Explanation& explanation,
                                                            const scenarios::Scenario& scenario,
                                                            const scenarios::RunOptions& options) {
     scenarios::RunOptions seeded = options;
@@ -67,8 +67,8 @@ std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& tra
                                   });
 }
 
-std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
-                                                           const kv::Explanation& explanation) {
+std::vector<scenarios::TestedFault> experiment_with_faults(
+    const sim::Trace& trace, const explain::Explanation& explanation) {
     if (!trace.raft.empty() || trace.findings.empty()) return {};
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.scenario, "");
     if (!scenario || !missing_features(*scenario).empty()) return {};

@@ -12,13 +12,13 @@ namespace whitewater::tools {
 // Returns the faults of the run that `trace` has recorded, and whether its failure needs them.
 // Returns none if the scenario and the options, with the trace's seed, give another run.
 std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
-                                                           const kv::Explanation& explanation,
+                                                           const explain::Explanation& explanation,
                                                            const scenarios::Scenario& scenario,
                                                            const scenarios::RunOptions& options);
 
 // Does the same with the scenario and the options that the trace holds. Returns none for a trace
 // of another Raft, because opening a file must not build or start a program.
 std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
-                                                           const kv::Explanation& explanation);
+                                                           const explain::Explanation& explanation);
 
 }  // namespace whitewater::tools

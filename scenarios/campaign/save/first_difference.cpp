@@ -20,7 +20,6 @@
 #include "raft/interface/consensus.hpp"
 #include "scenarios/adapters/captured_output.hpp"
 #include "scenarios/campaign/runs/result_bytes.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -31,6 +30,7 @@
 #include "scenarios/workers/pool.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::tools {
 
@@ -335,7 +335,7 @@ std::string with_label(std::string_view label, const std::vector<std::string>& l
         const bool is_rest = i == most_lines && lines.size() > most_lines + 1;
         text += fmt::format("{:<12} {}\n", i == 0 ? label : "",
                             is_rest ? fmt::format("and {} more", lines.size() - i)
-                                    : scenarios::cut_to(printable(lines[i]), longest_line));
+                                    : cut_to(printable(lines[i]), longest_line));
     }
     return text;
 }
@@ -352,10 +352,10 @@ FirstDifference describe_difference(ComparedCall call, const sim::Record& event)
     for (std::vector<std::string>* actions : {&only_change, &only_base})
         if (actions->empty()) actions->emplace_back("nothing else");
     const std::string input =
-        fmt::format("at {}, {} {}", scenarios::time_with_six_decimals(event.time),
-                    name_of(call.server), call.is_tick ? "gets a tick" : call.input);
+        fmt::format("at {}, {} {}", time_with_six_decimals(event.time), name_of(call.server),
+                    call.is_tick ? "gets a tick" : call.input);
     const auto in_one_line = [](const std::vector<std::string>& actions) {
-        return scenarios::cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
+        return cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
     };
     return {event.seq,
             with_label("the call:", {input}) + with_label("both:", both) +

@@ -76,7 +76,7 @@ std::string added_name(const scenarios::Finding& finding) {
 
 // Returns the lines of the short explanation.
 std::string account_of(const RunResult& result, const sim::Trace& trace,
-                       const kv::Explanation& explanation, const RunCommandOptions& options) {
+                       const explain::Explanation& explanation, const RunCommandOptions& options) {
     auto opening = short_explanation(result.findings, trace, explanation);
     if (options.explain) {
         // The cause follows under its own heading.
@@ -99,9 +99,8 @@ const Bytes& RunFiles::binary(scenarios::RunId run) {
     return kept_->second;
 }
 
-const std::vector<scenarios::TestedFault>& RunFiles::faults_of(scenarios::RunId run,
-                                                               const sim::Trace& trace,
-                                                               const kv::Explanation& explanation) {
+const std::vector<scenarios::TestedFault>& RunFiles::faults_of(
+    scenarios::RunId run, const sim::Trace& trace, const explain::Explanation& explanation) {
     if (!tested_ || tested_->first != run)
         tested_ = {run, experiment_with_faults(trace, explanation, options_.scenarios[run.scenario],
                                                run_options(options_))};
@@ -131,7 +130,7 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
         write_trace(trace, fmt::format("{}{} events", run_remark, result.figures.records));
     if (options_.html_file.empty()) return;
     const sim::Trace events = trace_in(trace);
-    const kv::Explanation explanation = explanation_of(events);
+    const explain::Explanation explanation = explanation_of(events);
     scenarios::ReplayReport report = replay_report_of(events, result, explanation, reproduction);
     report.faults = faults_of({result.seed, scenario}, events, explanation);
     tools::write(options_.html_file, replay_page(trace, report),
@@ -156,7 +155,7 @@ std::string RunFiles::unwritten_files() const {
 }
 
 scenarios::ReplayReport replay_report_of(const sim::Trace& trace, const RunResult& result,
-                                         const kv::Explanation& explanation,
+                                         const explain::Explanation& explanation,
                                          const std::string& reproduction) {
     scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
@@ -164,7 +163,7 @@ scenarios::ReplayReport replay_report_of(const sim::Trace& trace, const RunResul
     return report;
 }
 
-kv::Explanation explanation_of(const sim::Trace& trace) {
+explain::Explanation explanation_of(const sim::Trace& trace) {
     Result<scenarios::Judgement> judged =
         scenarios::judge(trace, trace.scenario_file, scenarios::ExplainMode::with_explanation);
     if (!judged) return {};
@@ -198,7 +197,7 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     const scenarios::RunId run{result.seed, scenario};
     const scenarios::Finding& first = result.findings.front();
     sim::Trace trace;
-    kv::Explanation explanation;
+    explain::Explanation explanation;
     if ((options_.explain || is_worth_recording(result)) && !binary(run).empty()) {
         trace = trace_in(binary(run));
         if (options_.explain || has_same_failure(trace, result))

@@ -62,7 +62,7 @@ class RunFiles {
     // Experiments with the faults of a run, unless that was the last one asked for.
     const std::vector<scenarios::TestedFault>& faults_of(scenarios::RunId run,
                                                          const sim::Trace& trace,
-                                                         const kv::Explanation& explanation);
+                                                         const explain::Explanation& explanation);
 
     const RunCommandOptions& options_;
     std::optional<std::pair<scenarios::RunId, Bytes>> kept_;
@@ -74,11 +74,11 @@ class RunFiles {
 // Returns what the replay page says about a run.
 scenarios::ReplayReport replay_report_of(const sim::Trace& trace,
                                          const scenarios::RunResult& result,
-                                         const kv::Explanation& explanation,
+                                         const explain::Explanation& explanation,
                                          const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
-kv::Explanation explanation_of(const sim::Trace& trace);
+explain::Explanation explanation_of(const sim::Trace& trace);
 
 // Returns the result without what only --verbose prints: the findings' older names (signatures),
 // the stacks of threads, and the notes on relaxed or skipped checks (exemptions).

@@ -9,7 +9,6 @@
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/fault_experiments.hpp"
 #include "scenarios/campaign/save/run_files.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/text_lines.hpp"
@@ -18,6 +17,7 @@
 #include "scenarios/report/saved/found_files.hpp"
 #include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
+#include "sim/base/words.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
@@ -81,8 +81,9 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
 
 // Inserts the first difference between two versions of the Raft into the steps of an explanation,
 // which are in the order of time.
-void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
-    const auto later = std::ranges::find_if(steps, [&](const kv::Sentence& step) {
+void add_first_difference(const FirstDifference& difference,
+                          std::vector<explain::Sentence>& steps) {
+    const auto later = std::ranges::find_if(steps, [&](const explain::Sentence& step) {
         return !step.events.empty() && step.events.front() > difference.event;
     });
     steps.insert(later, {difference.sentence, {difference.event}});
@@ -172,8 +173,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
         print_err(
             "the search for harm was interrupted after {}; to restart it, run\n"
             "  whitewater shrink {}\n",
-            counted(answer.runs, "run"),
-            scenarios::shell_word(folder.path()) + options_.raft_option);
+            counted(answer.runs, "run"), shell_word(folder.path()) + options_.raft_option);
     return false;
 }
 
@@ -211,7 +211,7 @@ void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                                         const std::string& command) {
     report_refuted_steps(run.explanation);
-    kv::Explanation explanation = run.explanation;
+    explain::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
     scenarios::ReplayReport report = replay_report_of(run.trace, run.result, explanation, command);

@@ -53,7 +53,7 @@ void add_expected_bugs(const FoundCause& found, const Summary& summary, ListedFa
     entry.resembles = summary.expected_bugs_of(*found.example);
     if (entry.resembles.empty() || entry.folder.empty()) return;
     entry.notes.emplace_back("It matches a listed bug, so it wasn't shrunk. To shrink it, run");
-    entry.notes.push_back("whitewater shrink " + scenarios::shell_word(entry.folder) +
+    entry.notes.push_back("whitewater shrink " + shell_word(entry.folder) +
                           summary.plan().raft_option);
 }
 

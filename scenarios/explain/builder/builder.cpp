@@ -6,11 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -68,7 +66,7 @@ Statement ExplanationBuilder::unnoticed() {
     for (const Call& call : trace_.calls()) {
         const Record& result = trace_.event(call.result);
         const bool is_acknowledged_write =
-            OperationKind{trace_.event(call.invoke).label} != OperationKind::get &&
+            kv::OperationKind{trace_.event(call.invoke).label} != kv::OperationKind::get &&
             (ResultWord{result.label} == ResultWord::ok ||
              ResultWord{result.label} == ResultWord::value) &&
             result.term != 0;
@@ -95,7 +93,7 @@ Statement ExplanationBuilder::unnoticed() {
         statement.cite(EntryCopy{server, entry_of(latest), last, Presence::absent});
     if (const std::size_t others = lost.size() - 1; others != 0)
         statement.say(fmt::format(" The same is true of {} {} that had been acknowledged earlier.",
-                                  others, plural("write", others)));
+                                  others, kv::plural("write", others)));
     return statement;
 }
 
@@ -141,4 +139,4 @@ bool ExplanationBuilder::is_notable(Seq seq) const {
     return trace_.next(event.node, seq, of_kind(TraceKind::recovered)) == 0;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

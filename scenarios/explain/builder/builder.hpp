@@ -7,21 +7,13 @@
 #include <utility>
 #include <vector>
 
-#include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/explain/builder/steps.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
-using raft::EntryId;
-using raft::Index;
-using raft::MessageKind;
-using raft::Term;
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
 using Topic = Statement::Topic;
 using Presence = EntryCopy::Presence;
 
@@ -258,4 +250,4 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
 // trace, and one for the first client that does.
 void add_waits(TraceIndex& trace, Steps& steps);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -7,11 +7,9 @@
 #include <map>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -55,13 +53,13 @@ std::optional<Replies> replies_before(TraceIndex& trace, Seq seq) {
         if (arrival.node != leader || !is_arrival(arrival, MessageKind::append_entries_reply))
             continue;
         const auto outcome = trace.details(arrival.msg).find(TraceDetail::outcome);
-        const auto fetch_term = last_term_of_fetch(arrival, trace.details(arrival.msg));
+        const auto fetch_term = kv::last_term_of_fetch(arrival, trace.details(arrival.msg));
         if (!outcome && !fetch_term) return std::nullopt;
         // A fetch says neither yes nor no. It names the follower's last entry, at index `a`, and
         // acknowledges that entry only if the leader has it, too.
         const bool is_accepted =
             fetch_term ? view.term_at(Index{arrival.a}) == Term{*fetch_term}
-                       : outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
+                       : outcome == static_cast<std::uint64_t>(kv::MessageOutcome::accepted);
         if (!is_accepted || Term{arrival.term} != view.term) continue;
         Replies::FromPeer& reply = replies.peers[arrival.peer];
         reply = {std::max(reply.highest, arrival.a), earlier};
@@ -212,7 +210,7 @@ Statement belief_at(TraceIndex& trace, Seq seq) {
         return belief.say(
             fmt::format("{} believed it was the leader of term {}.", server, state.term));
     return belief.say(fmt::format("{} was a {} in term {}.", server,
-                                  spaced(raft::name_of(state.role)), state.term));
+                                  kv::spaced(raft::name_of(state.role)), state.term));
 }
 
 Statement copies_of(TraceIndex& trace, EntryId entry, Seq seq) {
@@ -237,7 +235,7 @@ Statement copies_of(TraceIndex& trace, EntryId entry, Seq seq) {
     const char* on = members.is_met_by(on_disk) || on_disk.is_empty() ? "on" : "only on";
     copies.say(fmt::format("Entry {} (term {}) was durable {} {} {}.", entry.index.value,
                            entry.term, on, on_disk.is_empty() ? "no server" : list_of(on_disk),
-                           share_of(on_disk, members)));
+                           kv::share_of(on_disk, members)));
     if (!unsynced.is_empty())
         copies.say(fmt::format(" {} had written it but not synced it.", list_of(unsynced)));
     if (!in_memory.is_empty())
@@ -301,4 +299,4 @@ std::optional<Statement> old_term_commit(TraceIndex& trace, EntryId entry, Seq c
     return std::nullopt;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -130,7 +129,7 @@ std::string end_of_log(TraceIndex& trace, NodeId server, Seq seq, Statement& sta
     statement.cite(trace.state(server, seq));
     if (last.index == Index{}) return "was empty";
     statement.cite(EntryCopy{server, last, seq, Presence::in_log});
-    return "ended with " + name(last);
+    return "ended with " + kv::name(last);
 }
 
 // Tells a vote with the ends of both logs, and names Raft's rule if the vote broke it. The voter's
@@ -177,20 +176,20 @@ Statement election_at(const TraceIndex& trace, Seq election, Seq first_violation
     std::string votes = is_own_unsaved ? "without any durable votes" : "without any votes";
     if (!ballots.votes.is_empty())
         votes = fmt::format("with {}the {} of {}{}", has_majority || is_own_unsaved ? "" : "only ",
-                            plural("vote", ballots.votes.size()), list_of(ballots.votes),
+                            kv::plural("vote", ballots.votes.size()), list_of(ballots.votes),
                             is_own_unsaved ? ", but no durable vote for itself" : "");
     elected.say(fmt::format("{} became leader of term {} {} {}.", name_of(ballots.leader), term,
-                            votes, share_of(ballots.votes, members)));
+                            votes, kv::share_of(ballots.votes, members)));
     if (!has_majority && !ballots.repeated.is_empty())
         elected.say(fmt::format(" It had counted the {} of {} more than once.",
-                                plural("vote", ballots.repeated.size()),
+                                kv::plural("vote", ballots.repeated.size()),
                                 list_of(ballots.repeated)));
     const NodeSet given = ballots.votes | ballots.uncounted;
     if (!has_majority && members.is_met_by(given) && election < first_violation)
         elected.say(fmt::format(
             " It had not yet counted the {} of {}. Including {}, {} servers had voted for it, so "
             "no check reported this election.",
-            plural("vote", ballots.uncounted.size()), list_of(ballots.uncounted),
+            kv::plural("vote", ballots.uncounted.size()), list_of(ballots.uncounted),
             ballots.uncounted.size() == 1 ? "that vote" : "those votes", given.size()));
     return elected.say(miscount_sentences(trace, ballots, term));
 }
@@ -348,4 +347,4 @@ void ExplanationBuilder::add_restarts(NodeId server, Seq after, Seq before) {
     }
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

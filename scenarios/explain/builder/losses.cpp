@@ -4,11 +4,10 @@
 #include <algorithm>
 #include <optional>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -159,7 +158,7 @@ void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
     }
     remains.say(fmt::format("When the run ended, {} had {}.",
                             holders.is_empty() ? "no server" : "only " + list_of(holders),
-                            name(entry)));
+                            kv::name(entry)));
     if (holders != trace_.servers()) steps_.add(detail, {remains});
 }
 
@@ -285,4 +284,4 @@ void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
     }
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -5,17 +5,15 @@
 
 #include <array>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
 std::string kind_of(const Record& sent) {
-    return spaced(raft::name_of(static_cast<MessageKind>(sent.label)));
+    return kv::spaced(raft::name_of(static_cast<MessageKind>(sent.label)));
 }
 
 // Describes the contents of an append: its entries, the entry before them, and the commit index.
@@ -25,13 +23,14 @@ std::string entries_in(const Record& sent, sim::Details details) {
     const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
     std::string entries = "no entries";
     if (sent.a > previous)
-        entries = sent.a == previous + 1 ? name(last) : "entries up to " + name(last);
+        entries = sent.a == previous + 1 ? kv::name(last) : "entries up to " + kv::name(last);
     if (sent.a == 0 && previous == 0)
         return fmt::format("carried no entries, and commit index {}", number(TraceDetail::commit));
     const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
-    return fmt::format("carried {}, {}, and commit index {}", entries,
-                       previous == 0 ? "from the start of the log" : "to follow " + name(before),
-                       number(TraceDetail::commit));
+    return fmt::format(
+        "carried {}, {}, and commit index {}", entries,
+        previous == 0 ? "from the start of the log" : "to follow " + kv::name(before),
+        number(TraceDetail::commit));
 }
 
 std::string answer_in(const Record& sent, sim::Details details) {
@@ -43,7 +42,7 @@ std::string answer_in(const Record& sent, sim::Details details) {
     const Term term{details.find(TraceDetail::conflict_term).value_or(0)};
     // Only our own Raft gives a reason for a rejection.
     if (is_ack && !details.find(TraceDetail::reason))
-        return "was a rejection" + rejection_phrase(sent.a, next, term);
+        return "was a rejection" + kv::rejection_phrase(sent.a, next, term);
     return fmt::format("{}{}{}", is_ack ? "was a rejection" : "said no",
                        reason_of_refusal(details.find(TraceDetail::reason).value_or(0)),
                        next == 0 ? "" : fmt::format(", with the hint to go on at entry {}", next));
@@ -59,17 +58,17 @@ std::string contents_of(const Record& sent, sim::Details details) {
     if (details.is_empty()) return sent.a == 0 ? "" : fmt::format("named entry {}", sent.a);
     if (details.find(TraceDetail::outcome)) return answer_in(sent, details);
     if (kind == MessageKind::append_entries) return entries_in(sent, details);
-    if (last_term_of_fetch(sent, details))
+    if (kv::last_term_of_fetch(sent, details))
         return sent.a == 0 ? "asked for the whole log"
-                           : "asked for the entries after " + name(last);
+                           : "asked for the entries after " + kv::name(last);
     if (kind == MessageKind::install_snapshot)
         return fmt::format("carried bytes {} to {} of {} of a snapshot up to {}",
                            number(TraceDetail::offset), number(TraceDetail::end),
-                           number(TraceDetail::size), name(last));
+                           number(TraceDetail::size), kv::name(last));
     if (kind == MessageKind::install_snapshot_reply)
         return fmt::format("confirmed {} bytes", number(TraceDetail::end));
     // The other messages with details are requests for a vote or a pre-vote (see fill_details()).
-    return sent.a == 0 ? "offered an empty log" : "offered a log that ended with " + name(last);
+    return sent.a == 0 ? "offered an empty log" : "offered a log that ended with " + kv::name(last);
 }
 
 // Adds what the message `sent` says to the statement, after the words `subject`. Without those, the
@@ -145,7 +144,7 @@ std::vector<Statement> trigger_of(const TraceIndex& trace, Seq action) {
 Statement last_message(const TraceIndex& trace, Seq last, Seq seq) {
     const Record& event = trace.event(last);
     const Record& sent = trace.event(event.msg);
-    const bool is_fetch = last_term_of_fetch(sent, trace.details(sent.seq)).has_value();
+    const bool is_fetch = kv::last_term_of_fetch(sent, trace.details(sent.seq)).has_value();
     const bool is_sent = event.kind == Kind::send;
     const std::string subject = fmt::format(
         fmt::runtime(is_sent ? "{}'s last message of its kind to {} ({}, term {})"
@@ -207,4 +206,4 @@ std::optional<Statement> traffic_of(const TraceIndex& trace, Seq fault, Seq hori
                                    count, verb, message));
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -5,11 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 using linearizability::Edge;
 
@@ -21,9 +19,9 @@ constexpr std::size_t max_orderings = 3;
 // Tells that one operation had returned before another was called.
 Statement precedes(const TraceIndex& trace, const Call& earlier, const Call& later) {
     const std::string request = trace.request(earlier.op);
-    const std::string first = earlier.client == later.client && !is_final_label(request)
-                                  ? "its " + quoted_request(request)
-                                  : operation_text(earlier.client, request);
+    const std::string first = earlier.client == later.client && !kv::is_final_label(request)
+                                  ? "its " + kv::quoted_request(request)
+                                  : kv::operation_text(earlier.client, request);
     const EventPattern returns = does(earlier.client, TraceKind::result).of_operation(earlier.op);
     const Duration between = trace.event(later.invoke).time - trace.event(earlier.result).time;
     return Statement(later.invoke)
@@ -52,7 +50,7 @@ CitedEvent cite_call(const TraceIndex& trace, const Call& call) {
 }
 
 EventPattern executes(EntryId entry) {
-    return does(nobody, TraceKind::applied).labeled(Effect::executed).of_entry(entry);
+    return does(nobody, TraceKind::applied).labeled(kv::Effect::executed).of_entry(entry);
 }
 
 std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call) {
@@ -147,8 +145,8 @@ void ExplanationBuilder::add_unknown_outcomes() {
                               ? ResultWord::timeout
                               : static_cast<ResultWord>(trace_.event(call.result).label);
         const bool is_known = word != ResultWord::timeout && word != ResultWord::refused;
-        const auto kind = static_cast<OperationKind>(trace_.event(call.invoke).label);
-        if (is_known || kind == OperationKind::get) continue;
+        const auto kind = static_cast<kv::OperationKind>(trace_.event(call.invoke).label);
+        if (is_known || kind == kv::OperationKind::get) continue;
         // As expected, a refused request had no effect.
         if (word == ResultWord::refused && call.proposals.empty()) continue;
         if (failed && !is_related(call)) continue;
@@ -169,7 +167,7 @@ void ExplanationBuilder::add_expiry(const Call& call) {
         const Seq skipped = trace_.next(proposal.node, proposed, [&](const Record& each) {
             return trace_.is(each.seq, TraceKind::applied) &&
                    entry_of(each) == entry_of(proposal) &&
-                   static_cast<Effect>(each.label) == Effect::expired;
+                   static_cast<kv::Effect>(each.label) == kv::Effect::expired;
         });
         if (skipped != 0) return add_event(detail, skipped);
     }
@@ -205,7 +203,7 @@ bool ExplanationBuilder::is_related(const Call& call) const {
     // A client's write can't explain a violation between servers that no client noticed.
     if (detected_.contradiction() == nullptr)
         return violation == nullptr && !is_vacuous() && !is_stalled;
-    const auto request = parse_request(trace_.text(call.invoke));
+    const auto request = kv::parse_request(trace_.text(call.invoke));
     return request.has_value() && request->key == detected_.contradiction()->key;
 }
 
@@ -269,4 +267,4 @@ Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
     return lost;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

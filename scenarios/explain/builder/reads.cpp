@@ -3,11 +3,10 @@
 
 #include <algorithm>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -117,4 +116,4 @@ void ExplanationBuilder::add_active_partition(Seq seq) {
     }
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

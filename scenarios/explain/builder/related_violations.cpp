@@ -5,15 +5,14 @@
 #include <vector>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
 using raft::Violation;
-using sim::Seq;
 
 const sim::TraceFinding* wrong_answer_in(const sim::Trace& trace) {
     for (const sim::TraceFinding& finding : trace.findings)
@@ -84,7 +83,7 @@ const Violation* leading_violation(const raft::Findings& violations, const sim::
 
 raft::Findings related_violations(const raft::Findings& violations, const sim::Trace& trace) {
     if (trace.findings.empty() || violations.is_empty()) return violations;
-    const raft::Causes causes = causes_in(trace);
+    const raft::Causes causes = kv::causes_in(trace);
     std::vector<Violation> related;
     const Violation* leading = leading_violation(violations, trace);
     const sim::TraceFinding* answer = wrong_answer_in(trace);
@@ -110,4 +109,4 @@ raft::Findings related_violations(const raft::Findings& violations, const sim::T
     return kept;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

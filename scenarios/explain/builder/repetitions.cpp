@@ -3,10 +3,9 @@
 
 #include <algorithm>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -15,7 +14,7 @@ Seq write_between(const TraceIndex& trace, const std::vector<const Call*>& calls
                   const Record& first, const Record& again) {
     Seq last = 0;
     for (const Call* call : calls) {
-        if (OperationKind{trace.event(call->invoke).label} == OperationKind::get) continue;
+        if (kv::OperationKind{trace.event(call->invoke).label} == kv::OperationKind::get) continue;
         for (const Seq seq : executions_of(trace, *call))
             if (const std::uint64_t index = trace.event(seq).a;
                 first.a < index && index < again.a && first.seq < seq && seq < again.seq)
@@ -45,17 +44,17 @@ std::optional<Statement> repeated_execution(const TraceIndex& trace, const Call&
         repeated.cite(trace.cite(event.seq, executes(entry)))
             .cite(some(does(nobody, TraceKind::proposed).of_entry(entry).of_operation(executed.op),
                        0, event.seq));
-        return operation_text(executed.client, trace.request(executed.op));
+        return kv::operation_text(executed.client, trace.request(executed.op));
     };
     const std::string operation = execution(again);
     execution(first);
     repeated.say(fmt::format(
         "{} took effect again when {} executed it as {}. It had already taken effect as {}",
-        operation, name_of(again.node), name(entry_of(again)), name(entry_of(first))));
+        operation, name_of(again.node), kv::name(entry_of(again)), kv::name(entry_of(first))));
     if (const Record& write = trace.event(write_between(trace, others, first, again));
         write.seq != 0)
         repeated.say(
-            fmt::format(", followed by {} as {}", execution(write), name(entry_of(write))));
+            fmt::format(", followed by {} as {}", execution(write), kv::name(entry_of(write))));
     return repeated.say(".").with_summary(
         "{0.node} executed {0.request} again as {0.entry}, although it had taken effect as "
         "{2.entry}.");
@@ -107,7 +106,7 @@ void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
     retry.cite(trace_.cite(asked.seq, asks))
         .cite(none(answers.of_operation(call.op), asked.seq, retried.seq))
         .say(fmt::format("{} sent {} again, to {}, because {} had not answered for {}.",
-                         name_of(call.client), quoted_request(trace_.request(call.op)),
+                         name_of(call.client), kv::quoted_request(trace_.request(call.op)),
                          retried.peer == asked.peer ? "the same server" : name_of(retried.peer),
                          name_of(asked.peer), span_text(retried.time - asked.time)));
     const Seq lost = trace_.next(asked.peer, asked.seq, [&](const Record& event) {
@@ -163,4 +162,4 @@ void ExplanationBuilder::add_repeated_executions(const linearizability::Violatio
     }
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

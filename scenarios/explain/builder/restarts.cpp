@@ -3,10 +3,9 @@
 
 #include <map>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -112,4 +111,4 @@ std::vector<Statement> restart_at(const TraceIndex& trace, Seq recovered) {
     return told;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

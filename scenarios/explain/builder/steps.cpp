@@ -7,11 +7,9 @@
 #include <optional>
 #include <tuple>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/statements/event_sentences.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -82,7 +80,7 @@ std::string words_for_all(NodeSet servers, const Statement& statement) {
     if (servers.is_empty()) return statement.text;
     if (statement.topic == Topic::loss)
         return fmt::format("As a result, {} lost {}.", list_of(servers),
-                           name(statement.entries.front()));
+                           kv::name(statement.entries.front()));
     const sim::Record& event = statement.subject().record;
     return event.kind == sim::Kind::crash ? crash_sentence(servers, event)
                                           : restart_sentence(servers, event);
@@ -134,7 +132,7 @@ std::string words_of(const Step& step) {
     if (last_step == nullptr) return text;
     if (text.empty() && step_kind(last_step->record) == StepKind::operation)
         text = "The client had to finish an earlier operation first.";
-    return fmt::format("{} {}{}{}", plural("Step", steps.size()), joined(steps),
+    return fmt::format("{} {}{}{}", kv::plural("Step", steps.size()), kv::joined(steps),
                        text.empty() ? "." : ": ", text);
 }
 
@@ -210,4 +208,4 @@ std::vector<Step> Steps::most_important(std::size_t max) const {
     return steps;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

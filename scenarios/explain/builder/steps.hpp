@@ -8,7 +8,7 @@
 
 #include "scenarios/explain/statements/statement.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // One step of an explanation: everything it says about one event, that of its first statement. Each
 // statement cites its own event first.
@@ -55,4 +55,4 @@ class Steps {
     std::vector<sim::Seq> borders_;
 };
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -9,11 +9,10 @@
 #include <set>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -43,7 +42,8 @@ Statement quoted_step(const TraceIndex& trace, Seq step) {
     constexpr std::size_t longest = 200;
     const std::string_view text = trace.text(step);
     return trace.about(step, Topic::step, does(nobody, TraceKind::step))
-        .say(fmt::format("\"{}\"", text.size() > longest ? shortened(text) : std::string(text)));
+        .say(
+            fmt::format("\"{}\"", text.size() > longest ? kv::shortened(text) : std::string(text)));
 }
 
 // Merges the scenario's steps with the sentences about events, in the order of time.
@@ -364,7 +364,7 @@ class Milestones {
         // line of its log in this event.
         if (went_on && !trace_.text(event.seq).empty()) return trace_.happened(event.seq);
         const std::string server = name_of(event.node);
-        const char* file = file_phrase(raft::FileId{event.label});
+        const char* file = kv::file_phrase(raft::FileId{event.label});
         Statement failed = trace_.about(event.seq, Topic::detail);
         failed.say(fmt::format("The sync of {}'s {} failed, so what it had written may be lost. ",
                                server, file));
@@ -412,4 +412,4 @@ void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& 
     Milestones(trace, first_violation, steps).add_until(horizon);
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -5,16 +5,10 @@
 #include <utility>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/statements/event_sentences.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
-namespace whitewater::kv {
-
-using raft::EntryId;
-using raft::Term;
-using sim::Record;
-using sim::Seq;
+namespace whitewater::explain {
 
 EntryId entry_of(const Record& event) {
     return {raft::Term{event.term}, raft::Index{event.a}};
@@ -37,7 +31,7 @@ void TraceIndex::add(const Record& each) {
         call_of_.emplace(each.op, calls_.size());
         calls_.push_back({each.op, each.node, each.seq, 0, {}, {}});
     }
-    if (is(each.seq, TraceKind::applied) && each.label == static_cast<int>(Effect::executed))
+    if (is(each.seq, TraceKind::applied) && each.label == static_cast<int>(kv::Effect::executed))
         executed_.emplace(entry_of(each), each.seq);
     if (is(each.seq, TraceKind::proposed)) operation_in_.emplace(entry_of(each), each.op);
     const auto known = call_of_.find(each.op);
@@ -151,7 +145,8 @@ const Call* TraceIndex::call(OperationId op) const {
 
 std::string TraceIndex::request(OperationId op) const {
     const Call* known = call(op);
-    return known == nullptr ? std::string() : shown_request(trace_, known->invoke, liveness_phase_);
+    return known == nullptr ? std::string()
+                            : kv::shown_request(trace_, known->invoke, liveness_phase_);
 }
 
 OperationId TraceIndex::operation_in(EntryId entry) const {
@@ -167,7 +162,7 @@ Seq TraceIndex::executed(EntryId entry) const {
 void TraceIndex::rewind() {
     at_ = 0;
     views_ = {};
-    decoder_ = std::make_unique<ObservationDecoder>(trace_);
+    decoder_ = std::make_unique<kv::ObservationDecoder>(trace_);
 }
 
 const ServerView& TraceIndex::server(NodeId node, Seq seq) {
@@ -180,4 +175,4 @@ const ServerView& TraceIndex::server(NodeId node, Seq seq) {
     return views_[node];
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/server_view.hpp"
-#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/statements/statement.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
-class ObservationDecoder;
+using kv::ServerView;
 
 // One operation of a client.
 struct Call {
@@ -57,7 +57,7 @@ class TraceIndex {
     }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
     sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
-    raft::Configuration members(sim::Seq seq) const { return configuration_at(trace_, seq); }
+    raft::Configuration members(sim::Seq seq) const { return kv::configuration_at(trace_, seq); }
     bool is(sim::Seq seq, TraceKind kind) const {
         return event(seq).kind == static_cast<sim::Kind>(kind);
     }
@@ -154,11 +154,11 @@ class TraceIndex {
     // The states of the servers after event `at_`.
     sim::Seq at_ = 0;
     std::vector<raft::Term> applied_;  // the entries that snapshots stand for
-    ServerViews views_;
-    std::unique_ptr<ObservationDecoder> decoder_;
+    kv::ServerViews views_;
+    std::unique_ptr<kv::ObservationDecoder> decoder_;
 };
 
 // Returns the ID of the entry that a `proposed`, `appended`, `applied` or `result` event names.
 raft::EntryId entry_of(const sim::Record& event);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

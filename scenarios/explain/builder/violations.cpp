@@ -7,13 +7,11 @@
 #include <string>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 using raft::Violation;
 
@@ -44,7 +42,7 @@ std::string rule_sentence(raft::Check check) {
 // such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
 std::string summary_of_violation(const Violation& violation) {
     constexpr std::ptrdiff_t min_words = 10;
-    std::string action = first_sentence_of(violation.sentence);
+    std::string action = kv::first_sentence_of(violation.sentence);
     const std::optional<raft::Check> check = raft::check_named(violation.property);
     if (!check || raft::is_property(*check) || std::ranges::count(action, ' ') >= min_words)
         return action;
@@ -60,7 +58,7 @@ Statement violation_at(const TraceIndex& trace, const Violation& found, const ch
     violation.gist = summary_of_violation(found);
     if (const auto check = raft::check_named(found.property))
         violation.rule = rule_sentence(*check);
-    return violation.say(fmt::format("The run {} \"{}\": {}", opening, spaced(found.property),
+    return violation.say(fmt::format("The run {} \"{}\": {}", opening, kv::spaced(found.property),
                                      with_period(found.sentence)));
 }
 
@@ -388,7 +386,7 @@ std::optional<UnfinishedLoad> unfinished_load(const TraceIndex& trace) {
     const Duration before = deadline - trace.event(answers.back()).time;
     statement.cite(trace.cite(answers.back(), does(nobody, TraceKind::result)))
         .say(fmt::format("{} {} completed, the last one {} before the deadline.", answers.size(),
-                         plural("operation", answers.size()), span_text(before)));
+                         kv::plural("operation", answers.size()), span_text(before)));
     return UnfinishedLoad{statement, before < seconds(1)};
 }
 
@@ -409,4 +407,4 @@ void ExplanationBuilder::add_scenario_failure() {
     steps_.add(essential, std::move(told));
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

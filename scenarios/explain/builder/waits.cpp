@@ -7,11 +7,10 @@
 #include <set>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -279,4 +278,4 @@ void add_waits(TraceIndex& trace, Steps& steps) {
         steps.add(Step::Importance::essential, {wait});
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

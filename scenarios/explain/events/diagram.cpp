@@ -11,13 +11,12 @@
 #include <vector>
 
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/events/words.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
-using sim::Kind;
-using sim::Record;
 using sim::Trace;
 
 namespace {
@@ -158,4 +157,4 @@ std::size_t draw_diagram(const Trace& trace, const DiagramContent& content, cons
     return Diagram(trace, content).write(size, out);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -7,7 +7,7 @@
 
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 struct MermaidSize {
     std::size_t most_lines = 150;          // arrows and notes
@@ -34,4 +34,4 @@ std::string diagram_words(const EventFormatter& formatter, const sim::Record& re
 std::size_t draw_diagram(const sim::Trace& trace, const DiagramContent& content,
                          const MermaidSize& size, std::string& out);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "kv/store/store.hpp"
-#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 // Reads the trace's records in order, and remembers what the descriptions of later events refer to:
 // writes, entries, the requests of clients, the faults of `elect` steps, and the start of the
@@ -17,8 +17,8 @@ void EventContext::follow(const sim::Trace& trace) {
             follow_writes(record);
             follow_log(record);
         }
-        if (kv::step_kind(record) == kv::StepKind::elect) last_elect_ = record.seq;
-        if (kv::step_kind(record) == kv::StepKind::closing) liveness_phase_ = record.seq;
+        if (step_kind(record) == StepKind::elect) last_elect_ = record.seq;
+        if (step_kind(record) == StepKind::closing) liveness_phase_ = record.seq;
         // In the event of a fault, `a` is the fault's number.
         if (record.kind == sim::Kind::fault_on && last_elect_ != 0 && record.cause == last_elect_)
             elect_faults_.insert(record.a);
@@ -37,9 +37,9 @@ void EventContext::follow(const sim::Trace& trace) {
 inline void EventContext::follow_writes(const sim::Record& record) {
     auto& writes = servers_[record.node.value].writes;
     if (record.kind == sim::Kind::boot) writes.clear();
-    if (has_kind(record, kv::TraceKind::persisting))
+    if (has_kind(record, TraceKind::persisting))
         writes.emplace_back(record.b, Subject{record.term, record.a, record.peer});
-    if (!has_kind(record, kv::TraceKind::persisted)) return;
+    if (!has_kind(record, TraceKind::persisted)) return;
     while (writes.size() > 1 && writes[1].first <= record.b) writes.pop_front();
     if (writes.empty() || writes.front().first != record.b) return;
     subjects_.emplace_back(record.seq, writes.front().second);
@@ -49,24 +49,24 @@ inline void EventContext::follow_writes(const sim::Record& record) {
 // Remembers which operation each entry holds, and where each term begins in a server's log. A
 // truncation names only an index, so this supplies the term of the first entry that it removes.
 inline void EventContext::follow_log(const sim::Record& record) {
-    if (has_kind(record, kv::TraceKind::proposed)) entries_[{record.a, record.term}] = record.op;
+    if (has_kind(record, TraceKind::proposed)) entries_[{record.a, record.term}] = record.op;
     // A client's first request is proposed as an entry that only opens its session. The trace tells
     // that when the entry is applied.
-    if (has_kind(record, kv::TraceKind::applied) && kv::Effect{record.label} == kv::Effect::opened)
+    if (has_kind(record, TraceKind::applied) && kv::Effect{record.label} == kv::Effect::opened)
         entries_.erase({record.a, record.term});
 
     // n7 has entries up to 91, loads a snapshot up to 89, and keeps 90 and 91. The trace lists
     // those as appended, perhaps only once a later write has compacted the log.
     Server& server = servers_[record.node.value];
-    if (has_kind(record, kv::TraceKind::snapshot_loaded))
+    if (has_kind(record, TraceKind::snapshot_loaded))
         server.kept_up_to = record.peer == nobody ? 0 : server.last_index;
-    const bool is_append = has_kind(record, kv::TraceKind::appended);
+    const bool is_append = has_kind(record, TraceKind::appended);
     if (is_append && record.a <= server.kept_up_to)
         subjects_.emplace_back(record.seq, Subject{record.term, record.a});
     if (is_append) server.last_index = record.a;
-    if (is_append ? record.a >= server.kept_up_to : has_kind(record, kv::TraceKind::truncated))
+    if (is_append ? record.a >= server.kept_up_to : has_kind(record, TraceKind::truncated))
         server.kept_up_to = 0;
-    if (!is_append && !has_kind(record, kv::TraceKind::truncated)) return;
+    if (!is_append && !has_kind(record, TraceKind::truncated)) return;
     std::vector<Subject>& terms = server.terms;
     // `a` is the index of the appended entry, or of the first removed one. The terms that began
     // after that index have left the log.
@@ -102,4 +102,4 @@ bool has_ambiguous_entries(const sim::Trace& trace) {
                                  &sim::TraceFinding::id);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

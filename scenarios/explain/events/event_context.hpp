@@ -10,7 +10,7 @@
 
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 // The requests, writes, and entries that later events refer to. It keeps no reference to a record,
 // because the trace viewer reads a trace part by part.
@@ -66,4 +66,4 @@ class EventContext {
 // say which command a server's entry holds.
 bool has_ambiguous_entries(const sim::Trace& trace);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -8,20 +8,18 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
-#include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/events/words.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "scenarios/explain/own_state_story.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 #include "sim/trace/files/json_text.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 using sim::Fact;
 using sim::Names;
-using sim::Record;
 using sim::WordList;
 
 namespace {
@@ -170,8 +168,7 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
             label.text = "fetch";
         // A guest with its own state machine may report an unknown outcome long before the client's
         // timeout, so "timeout" would mislead.
-        if (traits_.has_own_state && has_kind(record, kv::TraceKind::result) &&
-            label.text == "timeout")
+        if (traits_.has_own_state && has_kind(record, TraceKind::result) && label.text == "timeout")
             label.text = "unknown";
         if (wording_ == Wording::sentences) std::ranges::replace(label.text, '_', ' ');
         return label;
@@ -185,7 +182,7 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
         const Time end{static_cast<std::int64_t>(record.b)};
         return {end == Time::never() ? "without an end" : "until " + to_text(end), record.b == 0};
     }
-    if (placeholder == "call") return {kv::file_call_noun(record)};
+    if (placeholder == "call") return {file_call_noun(record)};
     if (placeholder == "synced") return {printable(trace_.text_of(record.cause))};
     if (placeholder == "op") return operation(record, Naming::with_other_client);
     if (placeholder == "whose_op") return operation(record, Naming::with_client);
@@ -217,8 +214,8 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
         return {text, text.empty()};
     }
     if (placeholder == "observation")
-        return {printable(kv::observation_phrase(record.a, trace_.text_of(record.seq),
-                                                 trace_.details_of(record.seq)))};
+        return {printable(observation_phrase(record.a, trace_.text_of(record.seq),
+                                             trace_.details_of(record.seq)))};
     if (placeholder == "held") {
         OperationId held = context_.operation_in(record.a, record.term);
         // Only a proposal names its own operation.
@@ -335,4 +332,4 @@ std::string EventFormatter::by_schema(const Record& record) const {
     return own.empty() ? text : text + ": " + printable(own);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -12,7 +12,7 @@
 #include "sim/trace/names.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 // Returns true if the event is the delivery or the loss of a message.
 inline bool ends_message(const sim::Record& record) {
@@ -99,4 +99,4 @@ class EventFormatter {
 // Without details, as in old traces and those of other Rafts, it says only the term and the index.
 std::string message_words(const sim::Record& sent, sim::Details details, const sim::Names& names);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -8,12 +8,10 @@
 #include <span>
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
-#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 namespace {
 
@@ -194,8 +192,6 @@ std::string_view meaning_of_word(std::string_view word) {
 
 // Has the words for each detail of a message.
 
-using kv::TraceDetail;
-
 namespace {
 
 // Returns the words for the entries that a message names, such as " up to entry 5 (term 2) after
@@ -270,4 +266,4 @@ std::string message_words(const sim::Record& sent, sim::Details details, const s
     return term + entry_words(sent, details) + chunk_words(details);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 // Decides at which level of detail events of a kind are shown.
 enum class Importance : std::uint8_t {
@@ -42,4 +42,4 @@ const EventPhrase* phrase_for_skip(std::string_view reason);
 // itself if it needs no explanation.
 std::string_view meaning_of_word(std::string_view word);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -52,7 +52,7 @@
 #include "scenarios/explain/statements/messages.hpp"
 #include "scenarios/explain/statements/statement.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 // Searches the trace of a failed run for the evidence of a server's wrong decision.
 
@@ -206,4 +206,4 @@ void examine_replication(StalledCluster& stall, const Record& election);
 // REQUIRES: the winner of `election` leads throughout the second half of the stall.
 void examine_requests(StalledCluster& stall, const Record& election);
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -6,7 +6,7 @@
 
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -147,4 +147,4 @@ WrongDecision missing_action(const TraceQueries& run) {
     return stall.found;
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -5,7 +5,7 @@
 #include "scenarios/explain/stalls/decisions.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -361,4 +361,4 @@ void examine_elections(StalledCluster& stall) {
     for (const NodeId server : stall.running) find_blocking_learner(stall, server);
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -1,10 +1,9 @@
 // Finds the step at which replication gets stuck: sending, acknowledging, committing, or applying.
 #include <algorithm>
 
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -26,7 +25,7 @@ class FollowerExchange {
         const Seq last_reply = run_.last(sends(nobody, append_entries_reply));
         if (last_reply != 0 && run_.index().details(last_reply).is_empty()) return;
         if (last_reply != 0 &&
-            last_term_of_fetch(run_[last_reply], run_.index().details(last_reply)))
+            kv::last_term_of_fetch(run_[last_reply], run_.index().details(last_reply)))
             return examine_fetches();
         find_missing_reply(stall_, arrivals(), answers());
         // A follower in a later term is right to refuse this leader. find_ignored_term() blames a
@@ -455,4 +454,4 @@ void examine_replication(StalledCluster& stall, const Record& election) {
     }
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

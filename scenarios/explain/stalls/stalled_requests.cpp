@@ -3,7 +3,7 @@
 
 #include "scenarios/explain/stalls/decisions.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -19,8 +19,8 @@ Seq first_unserved(const StalledCluster& stall, Access access, const EventPatter
     for (Seq seq = after + 1; seq <= run.end(); ++seq) {
         const Call* call = run.index().call(run[seq].op);
         if (call == nullptr) continue;
-        const auto kind = static_cast<OperationKind>(run[call->invoke].label);
-        if ((kind == OperationKind::get) != (access == Access::read)) continue;
+        const auto kind = static_cast<kv::OperationKind>(run[call->invoke].label);
+        if ((kind == kv::OperationKind::get) != (access == Access::read)) continue;
         if (serves.matches(run.trace(), run[seq])) count = 0;
         if (!gets(serves.node, request).matches(run.trace(), run[seq])) continue;
         if (count == 0) first = seq;
@@ -72,7 +72,7 @@ void find_unserved_client(StalledCluster& stall, const Record& election, Access 
                 "result.",
                 {run.cite(proposed), run.cite(applied), unserved})
             .with_rule("A correct leader answers when it has applied the entry (Figure 3.1).");
-    } else if (traits_in(run.trace()).has_own_state) {
+    } else if (kv::traits_in(run.trace()).has_own_state) {
         statement.add(
             " It still heard from a majority ({0.servers}), but returned no result in the next "
             "{1.span}.",
@@ -137,9 +137,9 @@ void find_unfinished_change(StalledCluster& stall, const Record& election) {
                 .with_rule("A correct leader leaves it once it is committed (§4.3).")
                 .with_summary("The leader {0.node} never left its joint configuration, "
                               "although that was committed."));
-    const auto kind = static_cast<RequestKind>(run[last_asked].label);
+    const auto kind = static_cast<kv::RequestKind>(run[last_asked].label);
     const bool is_only_request = run.first(does(nobody, TraceKind::requested), 0) == last_asked;
-    if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
+    if (kind == kv::RequestKind::transfer || kind >= kv::RequestKind::snapshot) return;
     if (!is_only_request && last_change > last_asked) return;
     // A leader may delay a change of members until a new server has caught up.
     for (const NodeId member : stall.members_of(leader).members())
@@ -356,4 +356,4 @@ WrongDecision missed_answer(const TraceQueries& run) {
     return reason;
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -4,7 +4,7 @@
 #include "scenarios/explain/stalls/decisions.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -34,7 +34,7 @@ Seq last_event(const TraceQueries& run, const sim::TraceFinding& finding) {
 Seq last_request(const TraceQueries& run, Seq until) {
     return run.index().previous(nobody, until, [](const Record& event) {
         return has_kind(event, TraceKind::requested) &&
-               static_cast<RequestKind>(event.label) < RequestKind::snapshot;
+               static_cast<kv::RequestKind>(event.label) < kv::RequestKind::snapshot;
     });
 }
 
@@ -192,4 +192,4 @@ WrongDecision cause_of_server_exit(const TraceQueries& run) {
     return failed_call(run, event, exit_message);
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -3,7 +3,7 @@
 
 #include "scenarios/explain/stalls/decisions.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
                            const raft::Findings& findings)
@@ -44,7 +44,7 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
     const Seq configured = last(does(arrivals.node, TraceKind::configured), after);
     if (configured != 0 && index_.members(configured) != members) return 0;
     const bool counts_majorities =
-        sees({raft::Evidence::members}) && quorum_sizes_in(trace_).empty();
+        sees({raft::Evidence::members}) && kv::quorum_sizes_in(trace_).empty();
     return counts_majorities && index_.members(seq) == members ? seq : 0;
 }
 
@@ -125,4 +125,4 @@ Statement TraceQueries::on_arrival(Seq arrival) const {
                                   {cite(arrival), state(index_.event(arrival).node, arrival)});
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -8,7 +8,7 @@
 #include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -180,4 +180,4 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     return statement;
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

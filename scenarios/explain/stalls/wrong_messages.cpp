@@ -6,7 +6,7 @@
 #include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv::decisions {
+namespace whitewater::explain::decisions {
 
 namespace {
 
@@ -351,4 +351,4 @@ WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event
             "their logs agree up to there.");
 }
 
-}  // namespace whitewater::kv::decisions
+}  // namespace whitewater::explain::decisions

@@ -5,15 +5,9 @@
 
 #include <utility>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
-#include "kv/store/trace_schema.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::kv {
-
-using sim::Kind;
-using sim::Record;
+namespace whitewater::explain {
 
 namespace {
 
@@ -54,12 +48,12 @@ constexpr std::pair<ResultWord, const char*> result_forms[] = {
     {ResultWord::timeout, "{node} gave up on {request}, and never learned its outcome."},
 };
 
-constexpr std::pair<Effect, const char*> applied_forms[] = {
-    {Effect::duplicate,
+constexpr std::pair<kv::Effect, const char*> applied_forms[] = {
+    {kv::Effect::duplicate,
      "{node} skipped {entry}, {request}, as a retry of an operation that it had already executed."},
-    {Effect::outdated, "{node} skipped {entry}, {request}, as an old retry."},
-    {Effect::opened, "{node} opened a session with {entry}, for {request}."},
-    {Effect::expired, "{node} skipped {entry}, {request}, because its session had expired."},
+    {kv::Effect::outdated, "{node} skipped {entry}, {request}, as an old retry."},
+    {kv::Effect::opened, "{node} opened a session with {entry}, for {request}."},
+    {kv::Effect::expired, "{node} skipped {entry}, {request}, because its session had expired."},
 };
 
 constexpr std::pair<TraceKind, const char*> event_forms[] = {
@@ -100,7 +94,7 @@ const char* form_of(const CitedEvent& event) {
     if (kind == TraceKind::applied && event.request.empty())
         return "{node} applied {entry}, which holds no command.";
     if (kind == TraceKind::applied)
-        return form_in(applied_forms, static_cast<Effect>(record.label),
+        return form_in(applied_forms, static_cast<kv::Effect>(record.label),
                        "{node} applied {entry}, {request}.");
     // Without an entry, these are the first members, or any whose index the guest doesn't report.
     if (kind == TraceKind::configured && record.a == 0)
@@ -123,19 +117,21 @@ std::string filled_in(const char* form, const CitedEvent& event) {
     const Record& record = event.record;
     const std::string node = name_of(record.node);
     const std::string server = record.peer == nobody ? "a server" : name_of(record.peer);
-    const std::string request = quoted_request(event.request);
-    const auto write = is_final_label(event.request) ? final_write_of(event.text) : std::nullopt;
-    const std::string value = write ? "the value of " + *write : '"' + shortened(event.text) + '"';
-    const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
+    const std::string request = kv::quoted_request(event.request);
+    const auto write =
+        kv::is_final_label(event.request) ? kv::final_write_of(event.text) : std::nullopt;
+    const std::string value =
+        write ? "the value of " + *write : '"' + kv::shortened(event.text) + '"';
+    const std::string entry = kv::name({raft::Term{record.term}, raft::Index{record.a}});
     return fmt::format(
         fmt::runtime(form), fmt::arg("node", node), fmt::arg("server", server),
         fmt::arg("peer", record.peer == record.node ? "itself" : name_of(record.peer)),
         fmt::arg("request", request), fmt::arg("entry", entry), fmt::arg("seq", record.seq),
         fmt::arg("answer", node + " received " + server + "'s answer to " + request),
         fmt::arg("text", event.text), fmt::arg("value", value),
-        fmt::arg("operation", operation_text(record.node, event.request)),
+        fmt::arg("operation", kv::operation_text(record.node, event.request)),
         fmt::arg("term", raft::Term{record.term}), fmt::arg("index", record.a),
-        fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
+        fmt::arg("role", kv::spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
 }
 
 std::string lease_sentence(const Record& record) {
@@ -205,9 +201,9 @@ std::string sentence_after(const CitedEvent& step, const CitedEvent& event) {
     const bool is_said = step.text.starts_with(event.text);
     if (has_kind(record, TraceKind::invoke))
         return fmt::format("{} began to send it to the servers.", name_of(record.node));
-    if (is_planned_restart(record)) return sentence_about(event);
+    if (kv::is_planned_restart(record)) return sentence_about(event);
     if (has_kind(record, TraceKind::requested) && is_said &&
-        RequestKind{record.label} != RequestKind::operation)
+        kv::RequestKind{record.label} != kv::RequestKind::operation)
         return "The administrator began to ask the leader for it.";
     if (record.kind != Kind::fault_on) return sentence_about(event);
     return fmt::format("{}{}.", meaning_of(sim::row_of(record)),
@@ -218,7 +214,7 @@ std::string sentence_about(const CitedEvent& event) {
     const Record& record = event.record;
     if (record.kind == Kind::disk_lost)
         return fmt::format("Of the {} bytes of its {} that {} had not synced, {} survived.",
-                           record.a, file_phrase(static_cast<raft::FileId>(record.label)),
+                           record.a, kv::file_phrase(static_cast<raft::FileId>(record.label)),
                            name_of(record.node), record.b == 0 ? "none" : std::to_string(record.b));
     if (record.kind == Kind::crash) return crash_sentence(NodeSet::of(record.node), record);
     if (record.kind == Kind::pause) return fmt::format("{} paused.", name_of(record.node));
@@ -233,8 +229,8 @@ std::string sentence_about(const CitedEvent& event) {
         return "After the last step, Whitewater returned the network to its setup, healed the "
                "disks and the clocks, and scheduled a final write and read for each client.";
     if (has_kind(record, TraceKind::step))
-        return fmt::format("Scenario step: {}.", shortened(event.text));
+        return fmt::format("Scenario step: {}.", kv::shortened(event.text));
     return filled_in(form_of(event), event);
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

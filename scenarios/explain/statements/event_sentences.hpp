@@ -5,7 +5,7 @@
 
 #include "scenarios/explain/statements/facts.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Returns what happened, with a period. Keys and values of clients appear as they are, but long
 // ones are shortened.
@@ -16,4 +16,4 @@ std::string sentence_after(const CitedEvent& step, const CitedEvent& event);
 std::string crash_sentence(NodeSet nodes, const sim::Record& crash);
 std::string restart_sentence(NodeSet nodes, const sim::Record& recovered);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

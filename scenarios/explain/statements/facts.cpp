@@ -1,10 +1,9 @@
 // Builds patterns, and matches events against them.
 #include "scenarios/explain/statements/facts.hpp"
 
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 EventPattern EventPattern::where(std::uint64_t EventPattern::* field, std::uint64_t value) const {
     EventPattern narrower = *this;
@@ -58,7 +57,7 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
     // A fetch, with which a follower pulls entries, says neither yes nor no. But one that names an
     // entry of the leader's own term counts as a yes, because the leader has all of those.
     const bool has_answer =
-        details.find(TraceDetail::outcome) || last_term_of_fetch(event, details) == event.term;
+        details.find(TraceDetail::outcome) || kv::last_term_of_fetch(event, details) == event.term;
     if (answer != Answer::any && (!has_answer || is_refusal(details) != (answer == Answer::no)))
         return false;
     return details.find(TraceDetail::commit).value_or(0) >= min_commit &&
@@ -81,4 +80,4 @@ EventPattern wins(NodeId server, raft::Term term) {
     return does(server, TraceKind::role_changed).labeled(raft::Role::leader).in_term(term.value);
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/interface/types.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // Describes events of one server. A field with its default value matches any event.
 struct EventPattern {
@@ -137,4 +137,4 @@ struct ExitMessage {
 
 using CitedFact = std::variant<CitedEvent, EventCount, CitedState, EntryCopy, ExitMessage>;
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

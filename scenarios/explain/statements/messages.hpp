@@ -3,12 +3,12 @@
 
 #include <optional>
 
-#include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "sim/faults/fault.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // A network fault's effect on a message.
 enum class MessageFate : std::uint8_t { lost, late, repeated };
@@ -103,9 +103,10 @@ bool answers_snapshot(const sim::Record& arrival, EventAt event_at) {
 
 // Returns true if the reply with these details is known to say no.
 inline bool is_refusal(sim::Details reply) {
-    using enum MessageOutcome;
-    const auto outcome = static_cast<MessageOutcome>(reply.find(TraceDetail::outcome).value_or(0));
+    using enum kv::MessageOutcome;
+    const auto outcome =
+        static_cast<kv::MessageOutcome>(reply.find(TraceDetail::outcome).value_or(0));
     return outcome == refused || outcome == rejected || outcome == busy || outcome == expired;
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

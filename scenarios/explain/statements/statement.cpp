@@ -6,12 +6,10 @@
 #include <algorithm>
 #include <span>
 
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 #include "sim/base/check.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
@@ -55,11 +53,11 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
     if (field == "peer") return name_of(event.peer);
     if (field == "index") return std::to_string(event.a);
     if (field == "term") return raft::term_text({event.term});
-    if (field == "entry") return name({raft::Term{event.term}, raft::Index{event.a}});
-    if (field == "operation") return operation_text(event.node, cited.request);
+    if (field == "entry") return kv::name({raft::Term{event.term}, raft::Index{event.a}});
+    if (field == "operation") return kv::operation_text(event.node, cited.request);
     if (field == "time") return to_text(event.time);
     if (field == "text") return '"' + cited.text + '"';
-    if (field == "request") return quoted_request(cited.request);
+    if (field == "request") return kv::quoted_request(cited.request);
     CHECK(field == "message");
     return message_phrase(cited);
 }
@@ -74,7 +72,7 @@ std::string log_phrase(const std::vector<CitedState::Run>& log) {
     }
     return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
                        log.front().first == log.back().last.index ? "entry" : "entries",
-                       joined(runs));
+                       kv::joined(runs));
 }
 
 // Returns the text for a placeholder, such as "{1.role}", that refers to a server's state.
@@ -93,7 +91,7 @@ std::string field_of(const CitedState& state, std::string_view field) {
     // candidate only afterwards, so "follower" could be false.
     if (state.role == raft::Role::follower && state.vote == state.node)
         return fmt::format("a server that had voted for itself in term {}", state.term);
-    return fmt::format("a {} in term {}", spaced(raft::name_of(state.role)), state.term);
+    return fmt::format("a {} in term {}", kv::spaced(raft::name_of(state.role)), state.term);
 }
 
 std::string field_of(const EventCount& counted, std::string_view field) {
@@ -108,7 +106,7 @@ std::string field_of(const EventCount& counted, std::string_view field) {
 }
 
 std::string field_of(const EntryCopy& copy, std::string_view field) {
-    return field == "node" ? name_of(copy.node) : name(copy.entry);
+    return field == "node" ? name_of(copy.node) : kv::name(copy.entry);
 }
 
 std::string field_of(const ExitMessage& words, std::string_view /*field*/) {
@@ -189,10 +187,10 @@ std::string message_phrase(const CitedEvent& message) {
     if (kind == append_entries) return append_phrase(event.a, details);
     if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
     if (kind == request)
-        return (is_final_label(message.request) ? "" : "the request ") +
-               quoted_request(message.request);
+        return (kv::is_final_label(message.request) ? "" : "the request ") +
+               kv::quoted_request(message.request);
     // A fetch has the kind append_entries_reply, so it must be recognized before the real replies.
-    if (const auto term = last_term_of_fetch(event, details))
+    if (const auto term = kv::last_term_of_fetch(event, details))
         return event.a == 0
                    ? "a fetch from the start of the log"
                    : fmt::format("a fetch after entry {} of term {}", event.a, raft::Term{*term});
@@ -201,8 +199,8 @@ std::string message_phrase(const CitedEvent& message) {
         return event.a == 0 ? "a heartbeat reply"
                             : fmt::format("an acknowledgment up to entry {}", event.a);
     }
-    return fmt::format("the message \"{}\"", message.words.empty() ? spaced(raft::name_of(kind))
-                                                                   : shortened(message.words));
+    return fmt::format("the message \"{}\"", message.words.empty() ? kv::spaced(raft::name_of(kind))
+                                                                   : kv::shortened(message.words));
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

@@ -10,7 +10,7 @@
 #include "scenarios/explain/statements/facts.hpp"
 #include "scenarios/language/out_of_line.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // A few words that a picture can show beside a server, such as "voted twice".
 struct Remark {
@@ -80,4 +80,4 @@ struct Statement {
 // Describes a message: "an append of entry 3 (after entry 2 of term 1, commit index 2)".
 std::string message_phrase(const CitedEvent& message);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

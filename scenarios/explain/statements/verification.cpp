@@ -6,13 +6,12 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 namespace {
 
-std::uint64_t field_at(const sim::Trace& trace, NodeId server, Field field, sim::Seq moment) {
+std::uint64_t field_at(const sim::Trace& trace, NodeId server, kv::Field field, sim::Seq moment) {
     std::uint64_t value = 0;
     for (const sim::Fact& change : trace.facts) {
         if (change.seq > moment) break;
@@ -52,8 +51,8 @@ std::vector<std::uint64_t> log_at(const sim::Trace& trace, NodeId server, sim::S
         if (to_read > 0) --to_read;
     }
     if (is_down)
-        terms.resize(
-            std::min<std::size_t>(terms.size(), field_at(trace, server, Field::durable, moment)));
+        terms.resize(std::min<std::size_t>(terms.size(),
+                                           field_at(trace, server, kv::Field::durable, moment)));
     return terms;
 }
 
@@ -100,18 +99,20 @@ bool confirms(const sim::Trace& trace, const EventCount& counted) {
     if (counted.peers && counted.peers != peers) return false;
     if (counted.bound == EventCount::Bound::at_least) return count >= counted.count;
     const NodeSet supporters = peers | NodeSet::of(counted.pattern.node);
-    return count == counted.count && (counted.bound != EventCount::Bound::majority ||
-                                      configuration_at(trace, counted.until).is_met_by(supporters));
+    return count == counted.count &&
+           (counted.bound != EventCount::Bound::majority ||
+            kv::configuration_at(trace, counted.until).is_met_by(supporters));
 }
 
 bool confirms(const sim::Trace& trace, const CitedState& state) {
-    const auto says = [&](Field field, std::uint64_t value) {
+    const auto says = [&](kv::Field field, std::uint64_t value) {
         return field_at(trace, state.node, field, state.moment) == value;
     };
-    return says(Field::role, static_cast<std::uint64_t>(state.role)) &&
-           says(Field::term, state.term.value) && says(Field::vote, state.vote.value) &&
-           says(Field::last, state.last.value) && says(Field::durable, state.durable.value) &&
-           says(Field::committed, state.committed.value) &&
+    return says(kv::Field::role, static_cast<std::uint64_t>(state.role)) &&
+           says(kv::Field::term, state.term.value) && says(kv::Field::vote, state.vote.value) &&
+           says(kv::Field::last, state.last.value) &&
+           says(kv::Field::durable, state.durable.value) &&
+           says(kv::Field::committed, state.committed.value) &&
            (!state.log || group_by_term(log_at(trace, state.node, state.moment)) == *state.log);
 }
 
@@ -121,7 +122,7 @@ bool confirms(const sim::Trace& trace, const EntryCopy& copy) {
     const std::uint64_t index = copy.entry.index.value;
     if (index == 0 || index > terms.size() || terms[index - 1] != copy.entry.term.value)
         return copy.presence == absent;
-    const bool is_durable = index <= field_at(trace, copy.node, Field::durable, copy.moment);
+    const bool is_durable = index <= field_at(trace, copy.node, kv::Field::durable, copy.moment);
     return copy.presence == in_log || copy.presence == (is_durable ? durable : not_durable);
 }
 
@@ -138,4 +139,4 @@ bool is_confirmed(const Statement& statement, const sim::Trace& trace) {
     });
 }
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

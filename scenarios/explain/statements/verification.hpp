@@ -28,9 +28,9 @@
 
 #include "scenarios/explain/statements/statement.hpp"
 
-namespace whitewater::kv {
+namespace whitewater::explain {
 
 // REQUIRES: judge_offline(trace) succeeds.
 bool is_confirmed(const Statement& statement, const sim::Trace& trace);
 
-}  // namespace whitewater::kv
+}  // namespace whitewater::explain

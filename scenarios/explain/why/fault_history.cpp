@@ -3,16 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::scenarios {
-
-using kv::TraceKind;
-using sim::Record;
-using sim::Seq;
+namespace whitewater::explain {
 
 // Indexes the trace in one pass: from which event to which each fault was in force, and how each
 // message ended. A fault that is never undone lasts until the last event.
@@ -40,7 +36,7 @@ std::string_view FaultHistory::verb_of(const EventSpan& fault) const {
 }
 
 bool FaultHistory::is_on_links(const EventSpan& fault, const Record& sent) const {
-    return kv::is_on_links(trace_.details_of(fault.first), sent);
+    return explain::is_on_links(trace_.details_of(fault.first), sent);
 }
 
 bool FaultHistory::is_on_machine(const EventSpan& fault, NodeId server) const {
@@ -146,16 +142,16 @@ std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) 
 // other events.
 Seq FaultHistory::step_behind(Seq seq) const {
     const Seq cause = event(seq).cause;
-    if (cause != 0 && kv::step_kind(event(cause))) return cause;
-    while (seq != 0 && !kv::step_kind(event(seq))) --seq;
+    if (cause != 0 && step_kind(event(cause))) return cause;
+    while (seq != 0 && !step_kind(event(seq))) --seq;
     if (seq == 0) return 0;
-    const std::optional<kv::StepKind> kind = kv::step_kind(event(seq));
-    return kind == kv::StepKind::elect || kind == kv::StepKind::closing ? seq : 0;
+    const std::optional<StepKind> kind = step_kind(event(seq));
+    return kind == StepKind::elect || kind == StepKind::closing ? seq : 0;
 }
 
 bool FaultHistory::is_part_of_elect(Seq fault) const {
     const Seq step = step_behind(fault);
-    return step != 0 && kv::step_kind(event(step)) == kv::StepKind::elect;
+    return step != 0 && step_kind(event(step)) == StepKind::elect;
 }
 
 bool FaultHistory::are_alike(Seq fault, Seq other_fault) const {
@@ -167,10 +163,10 @@ bool FaultHistory::are_alike(Seq fault, Seq other_fault) const {
 std::string FaultHistory::name_with_line(Seq seq) const {
     const Seq step = step_behind(seq);
     if (step == 0) return fmt::format("'{}'", trace_.text_of(seq));
-    if (kv::step_kind(event(step)) == kv::StepKind::closing)
+    if (step_kind(event(step)) == StepKind::closing)
         return fmt::format("'{}' (from the check after the last step)", trace_.text_of(seq));
     const std::uint64_t line = event(step).a;
-    if (kv::step_kind(event(step)) == kv::StepKind::chaos)
+    if (step_kind(event(step)) == StepKind::chaos)
         return fmt::format("'{}' (from the chaos of line {})", trace_.text_of(seq), line);
     return fmt::format("'{}' (line {})", trace_.text_of(step), line);
 }
@@ -248,4 +244,4 @@ NodeSet EventSearch::peers_of(NodeId node, EventSpan span) const {
     return peers;
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -10,7 +10,7 @@
 #include "raft/interface/types.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 // The events from `first` to `last`, with both.
 struct EventSpan {
@@ -98,4 +98,4 @@ class FaultHistory {
     std::map<sim::Seq, sim::Seq> endings_;  // of messages: the first delivery, or else a drop
 };
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -5,14 +5,11 @@
 
 #include <algorithm>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "raft/interface/consensus.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::scenarios {
-
-using sim::Record;
-using sim::Seq;
+namespace whitewater::explain {
 
 namespace {
 
@@ -162,4 +159,4 @@ std::string Obstacles::sentence_on_messages(const Obstacle& obstacle) const {
     return fmt::format("{} {} {}", faults_.name_with_line(fault), verb, messages);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -7,7 +7,7 @@
 #include "scenarios/explain/why/reasons.hpp"
 #include "sim/trace/fault_events.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 class Obstacles {
   public:
@@ -42,4 +42,4 @@ class Obstacles {
     std::vector<Obstacle> obstacles_;
 };
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

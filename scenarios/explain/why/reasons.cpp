@@ -6,18 +6,12 @@
 #include <algorithm>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/phrases.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
-#include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/why/obstacles.hpp"
 
-namespace whitewater::scenarios {
-
-using kv::TraceKind;
-using sim::Record;
-using sim::Seq;
+namespace whitewater::explain {
 
 namespace {
 
@@ -93,8 +87,8 @@ class ReasonFinder {
     // some message didn't arrive, so each has its own search. Any other event has a chain of
     // causes.
     Reasons explain(const Record& event) {
-        const bool is_timeout = has_kind(event, TraceKind::result) &&
-                                kv::ResultWord{event.label} == kv::ResultWord::timeout;
+        const bool is_timeout =
+            has_kind(event, TraceKind::result) && ResultWord{event.label} == ResultWord::timeout;
         if (wins_election(event) || stands_for_election(event))
             explain_candidacy(event);
         else if (has_kind(event, TraceKind::truncated))
@@ -113,7 +107,7 @@ class ReasonFinder {
   private:
     void add_step(const Record& event, const std::string& addition = "") {
         std::string words = formatter_.describe(event);
-        if (kv::step_kind(event) && event.a != 0)
+        if (step_kind(event) && event.a != 0)
             words = fmt::format("the step '{}' (line {}) begins", words, event.a);
         steps_.try_emplace(event.seq, words + addition);
     }
@@ -147,7 +141,7 @@ class ReasonFinder {
                 const auto is_this_message = [seq](const Record& sent) { return sent.seq == seq; };
                 obstacles_.add_messages({seq, event.seq}, is_this_message);
             }
-            if (kv::step_kind(cause) || has_kind(cause, TraceKind::invoke)) return add_step(cause);
+            if (step_kind(cause) || has_kind(cause, TraceKind::invoke)) return add_step(cause);
             if (cause.kind == sim::Kind::timer_fired) return explain_timer(cause, event);
             seq = cause.cause;
         }
@@ -172,8 +166,8 @@ class ReasonFinder {
         const NodeId candidate = start.node;
         // If the scenario's current step is `elect`, that step has arranged the election.
         const Record* step = search_.last_in(
-            {1, last.seq}, [](const Record& event) { return kv::step_kind(event).has_value(); });
-        if (step != nullptr && kv::step_kind(*step) == kv::StepKind::elect) add_step(*step);
+            {1, last.seq}, [](const Record& event) { return step_kind(event).has_value(); });
+        if (step != nullptr && step_kind(*step) == StepKind::elect) add_step(*step);
         const Record* election = search_.newest_leader(start.seq - 1);
         if (election == nullptr) return add_step(start, "; no server has led yet");
 
@@ -220,7 +214,7 @@ class ReasonFinder {
                                                raft::Term{election.term});
         if (heard == nullptr) return "; it has had no heartbeat from " + leader;
         return fmt::format("; the last heartbeat from {}, came {}", leader,
-                           kv::earlier(start.time - heard->time));
+                           earlier(start.time - heard->time));
     }
 
     // Adds the request that has told a server to campaign, if there was one: a transfer of
@@ -400,4 +394,4 @@ Reasons reasons_for(const sim::Trace& trace, Seq event) {
     return ReasonFinder(trace).explain(trace.records[event - 1]);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

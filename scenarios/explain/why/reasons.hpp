@@ -18,7 +18,7 @@
 
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater::explain {
 
 struct Reason {
     sim::Seq event = 0;
@@ -35,4 +35,4 @@ struct Reasons {
 // REQUIRES: the trace has this event.
 Reasons reasons_for(const sim::Trace& trace, sim::Seq event);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater::explain

@@ -228,7 +228,7 @@ BuildOutcome run_build(const std::string& script, const fs::path& folder) {
     const std::string variables = limit_of_builds() + build_environment();
     // Without pipefail, `make | tee log` would succeed, and leave the previous Raft to be tested.
     return run_build_command(folder, fmt::format("(export {}; bash -e -o pipefail -c {})",
-                                                 variables, scenarios::single_quoted(script)));
+                                                 variables, single_quoted(script)));
 }
 
 std::optional<std::string> run_builder(const LibraryManifest& manifest,

@@ -16,7 +16,7 @@
 #include "raft/guest/adapter.hpp"
 #include "raft/interface/consensus.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/events/words.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -58,7 +58,8 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
             text += fmt::format("entries {} to {} (term {})", first + i, first + end - 1,
                                 raft::Term{entry.term});
         else
-            text += fmt::format("{} [{}]", entry_text(first + i, entry.term), content_words(entry));
+            text += fmt::format("{} [{}]", explain::entry_text(first + i, entry.term),
+                                content_words(entry));
     }
     return text;
 }
@@ -71,7 +72,8 @@ std::string term_and_vote(std::uint64_t term, std::uint32_t vote) {
 std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_key> keys) {
     constexpr std::size_t longest_key = 30;
     std::string text;
-    if (snapshot.index != 0) text = ", snapshot up to " + entry_text(snapshot.index, snapshot.term);
+    if (snapshot.index != 0)
+        text = ", snapshot up to " + explain::entry_text(snapshot.index, snapshot.term);
     for (const ww_key& stored : keys)
         text +=
             ", key " + kv::word_of(cut_to(as_text(raft::guest::view_of(stored.key)), longest_key));
@@ -248,13 +250,13 @@ std::string sent_words(const ww_message& message) {
         message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY;
     if (is_reply && message.accepted != WW_NOT_TOLD) return text + reply_words(message);
     if (message.prev_index != 0)
-        text += ", after " + entry_text(message.prev_index, message.prev_term);
+        text += ", after " + explain::entry_text(message.prev_index, message.prev_term);
     const bool names_own_log =
         message.kind == WW_FETCH || message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
     // A message without entries may repeat `prev_index` as its index, which would add nothing.
     if (message.index != 0 && message.index != message.prev_index)
         text += fmt::format(", {} {}", names_own_log ? "last" : "up to",
-                            entry_text(message.index, message.last_term));
+                            explain::entry_text(message.index, message.last_term));
     if (message.commit_index != 0) text += fmt::format(", commit {}", message.commit_index);
     return text;
 }

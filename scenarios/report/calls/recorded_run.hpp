@@ -19,7 +19,7 @@ struct RecordedRun {
     RunResult result;
     sim::Trace trace{};  // if the run ended its process, this ends before the last call
     std::vector<CallPart> calls{};
-    kv::Explanation explanation{};
+    explain::Explanation explanation{};
     // The first call that another version of the Raft answers differently.
     std::string first_difference{};
     // The internal error if recording crashed. The calls, and perhaps the trace, are then empty.

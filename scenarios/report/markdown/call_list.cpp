@@ -9,10 +9,10 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/failure_report.hpp"
 #include "scenarios/report/markdown/sections.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -198,7 +198,7 @@ class CallList {
     void rank() {
         // As in CallItem::call, these are indexes plus 1, because 0 stands for an event.
         std::set<std::size_t> in_story;
-        for (const kv::Sentence& sentence : run_.explanation.sentences)
+        for (const explain::Sentence& sentence : run_.explanation.sentences)
             for (const sim::Seq event : sentence.events)
                 if (const auto call = call_of_event(run_, event)) in_story.insert(*call + 1);
         const std::optional<std::size_t> cause = call_of_cause(run_);
@@ -274,7 +274,7 @@ class CallList {
     }
 
     const RecordedRun& run_;
-    EventFormatter formatter_;
+    explain::EventFormatter formatter_;
     const bool actions_are_events_ = !calls_include_actions(run_);
     const bool hides_log_ = kv::traits_in(run_.trace).hides_log;
     std::vector<CallItem> items_;
@@ -292,7 +292,7 @@ std::string call_list(const RecordedRun& run) {
                                "A crash during a save prevents the later actions of that call."
                              : "`<-` is a message that arrives, and `->` one that leaves.";
     const char* mark =
-        is_last_call_to_blame(run) ? "the server fails here" : kv::mark_of(run.explanation);
+        is_last_call_to_blame(run) ? "the server fails here" : explain::mark_of(run.explanation);
     std::string text = fmt::format(
         "A line with a server is a call to its Raft, and the indented lines say what that did.\n"
         "Lines with `--` happen outside of the Raft.\n"

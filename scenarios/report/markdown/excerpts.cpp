@@ -6,10 +6,10 @@
 #include <set>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -89,7 +89,7 @@ bool mentions(std::string text, const std::string& word) {
 // cites.
 std::vector<std::string> cited_positions(const RecordedRun& run) {
     std::vector<std::string> positions;
-    for (const kv::Sentence& sentence : run.explanation.sentences) {
+    for (const explain::Sentence& sentence : run.explanation.sentences) {
         const sim::Record& event = run.trace.records[sentence.events.front() - 1];
         if (has_kind(event, kv::TraceKind::observed)) positions.push_back(std::to_string(event.a));
     }

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/explain/file_story.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/calls/guest_words.hpp"
@@ -20,6 +19,7 @@
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -210,12 +210,12 @@ class ReportText {
     // calls around them, and where the copies of the files are. It is empty if files played no
     // part.
     std::string files() const {
-        const kv::FileStory story = kv::file_story(run_.trace);
+        const explain::FileStory story = explain::file_story(run_.trace);
         std::vector<std::string> paragraphs;
-        for (const kv::Sentence& loss : story.losses)
+        for (const explain::Sentence& loss : story.losses)
             paragraphs.push_back(markdown_escaped(loss.text) + "\n");
         std::string rows;
-        for (const kv::FileStory::Row& row : story.rows)
+        for (const explain::FileStory::Row& row : story.rows)
             rows += fmt::format("{}event {}: {} {}{}\n", row.follows_gap ? "...\n" : "", row.event,
                                 name_of(story.server), row.words,
                                 row.fate.empty() ? "" : "   <== " + row.fate);
@@ -277,7 +277,7 @@ class ReportText {
         const auto& entries =
             decision != nullptr && !decision->entries.empty() ? decision->entries : worst().entries;
         const raft::Index focus = entries.empty() ? raft::Index{} : entries.front().index;
-        const kv::Explanation& story = run_.explanation;
+        const explain::Explanation& story = run_.explanation;
         // A server that stops may record more events in that call, of which the last is marked.
         sim::Seq event = story.is_decision ? story.cause : event_of_failure();
         if (has_stopped_itself(run_)) event = std::max(event, story.cause);

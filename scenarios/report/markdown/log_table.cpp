@@ -11,9 +11,9 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_context.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "scenarios/report/markdown/sections.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -138,7 +138,8 @@ class LogTable {
         std::string cell = entry.term == raft::Term{} ? "?" : fmt::format("term {}", entry.term);
         // Show the command only if it is unambiguous. A buggy Raft may give two commands the same
         // index and term.
-        if (index == focus && commands_.count(entry) == 1 && !has_ambiguous_entries(trace_))
+        if (index == focus && commands_.count(entry) == 1 &&
+            !explain::has_ambiguous_entries(trace_))
             if (const std::string_view command = commands_.find(entry)->second; !command.empty())
                 cell += ": " + markdown_escaped(cut_to(command, longest_command));
         if (index <= view.committed) cell = fmt::format("**{}**", cell);

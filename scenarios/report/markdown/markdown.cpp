@@ -5,8 +5,8 @@
 
 #include <cctype>
 
-#include "scenarios/explain/events/words.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -9,8 +9,8 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/diagram.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/sections.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -25,7 +25,7 @@ constexpr std::size_t most_words_in_diagram = 110;
 std::string label_of(const std::string& words) {
     constexpr std::size_t longest = 110;
     constexpr std::size_t width = 28;
-    std::string rest = mermaid_text(cut_to(words, longest));
+    std::string rest = explain::mermaid_text(cut_to(words, longest));
     std::string label;
     while (rest.size() > width) {
         const std::size_t space = std::min(rest.rfind(' ', width), rest.find(' ', width));
@@ -46,7 +46,7 @@ class SmallDiagram {
     explicit SmallDiagram(const sim::Trace& trace)
         : trace_(trace), formatter_(trace), elect_faults_(faults_of_elect(trace)) {
         for (const sim::Record& event : trace.records) {
-            if (ends_message(event)) message_ends_.emplace(event.msg, event.seq);
+            if (explain::ends_message(event)) message_ends_.emplace(event.msg, event.seq);
             // A client may give up after a refusal, but no server has sent it that timeout.
             if (has_kind(event, kv::TraceKind::result) && event.cause != 0 &&
                 kv::ResultWord{event.label} != kv::ResultWord::timeout)
@@ -66,7 +66,7 @@ class SmallDiagram {
     // Adds the event if it is a message, a crash, a start, or a fault of the scenario.
     void add_if_message_or_fault(sim::Seq seq) {
         const sim::Record& event = event_at(event_drawn_for(seq));
-        if (ends_message(event))
+        if (explain::ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
             add(event, CrashStyle{event.label} == CrashStyle::stopped ? "shuts down" : "crashes");
@@ -165,11 +165,11 @@ class SmallDiagram {
     // text of the client's result, which has the value.
     std::string words_of(const sim::Record& event) const {
         if (event.kind == sim::Kind::deliver && last_votes_.contains(event.seq))
-            return fmt::format("{}, so {} leads", diagram_words(formatter_, event),
+            return fmt::format("{}, so {} leads", explain::diagram_words(formatter_, event),
                                name_of(event.node));
         const auto answer = answers_.find(event.seq);
         if (answer == answers_.end() || event.kind != sim::Kind::deliver)
-            return diagram_words(formatter_, event);
+            return explain::diagram_words(formatter_, event);
         sim::Record result = event_at(answer->second);
         result.a = 0;  // so that the label omits the log index
         const std::string words = formatter_.describe(result);
@@ -177,7 +177,7 @@ class SmallDiagram {
     }
 
     void add(const sim::Record& event, const std::string& words) {
-        const bool is_arrow = ends_message(event);
+        const bool is_arrow = explain::ends_message(event);
         std::size_t& left = is_arrow ? arrows_left_ : notes_left_;
         if (left == 0 || words_ >= most_words_in_diagram || labels_.contains(event.seq)) return;
         --left;
@@ -188,7 +188,7 @@ class SmallDiagram {
     }
 
     const sim::Trace& trace_;
-    EventFormatter formatter_;
+    explain::EventFormatter formatter_;
     std::set<sim::Seq> elect_faults_;
     std::set<sim::Seq> last_votes_;              // the events that completed an election
     std::map<sim::Seq, sim::Seq> message_ends_;  // of each message: its first arrival, or its loss
@@ -222,8 +222,8 @@ std::string report_diagram(const RecordedRun& run) {
     constexpr int messages_before_cause = 2;
     diagram.add_messages_before(cause, messages_before_cause);
     // The harm comes next, and then the story from the cause outward.
-    std::vector<std::pair<sim::Seq, const kv::Sentence*>> order;
-    for (const kv::Sentence& sentence : run.explanation.sentences) {
+    std::vector<std::pair<sim::Seq, const explain::Sentence*>> order;
+    for (const explain::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
         // A remark on the end of the run stands at its last event, whatever that is.
         if (event == run.trace.records.size() && sentence.check.empty()) continue;

@@ -14,9 +14,9 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -25,7 +25,7 @@ namespace {
 // The priority of a sentence when the story must be shortened. Earlier ranks are kept first.
 enum class StoryRank : std::uint8_t { cause, harm, milestone, other, aftermath };
 
-StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
+StoryRank story_rank(const explain::Sentence& sentence, const sim::Trace& trace,
                      const std::vector<const Finding*>& above) {
     using enum kv::TraceKind;
     const sim::Record& event = trace.records[sentence.events.front() - 1];
@@ -41,7 +41,7 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
 // Returns the priority of an event if Raft's logs don't explain the failure: the evidence of a
 // finding comes first, and the events of clients and stalled threads come last.
 StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
-    for (const kv::Sentence& sentence : run.explanation.sentences)
+    for (const explain::Sentence& sentence : run.explanation.sentences)
         if (!sentence.check.empty() && std::ranges::contains(sentence.events, seq))
             return StoryRank::harm;
     const sim::Record& event = run.trace.records[seq - 1];
@@ -69,11 +69,11 @@ std::size_t word_count(std::string_view text) {
     return parts_between(text, " \n\t").size();
 }
 
-const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
-    const kv::Sentence* best = nullptr;
+const explain::Sentence* sentence_of_cause(const RecordedRun& run) {
+    const explain::Sentence* best = nullptr;
     const bool is_unexplained = has_stopped_itself(run) && run.explanation.gist.empty();
     if (is_unexplained || run.explanation.evidence.empty()) return best;
-    for (const kv::Sentence& sentence : run.explanation.sentences) {
+    for (const explain::Sentence& sentence : run.explanation.sentences) {
         const auto mention = std::ranges::find(sentence.events, run.explanation.cause);
         if (mention == sentence.events.end()) continue;
         // A sentence is about its first event.
@@ -89,13 +89,13 @@ const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
 // those the nearest to the cause. `above` has the findings that the report has already stated.
 std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,
                        std::size_t most_words) {
-    const kv::Sentence* const cause = sentence_of_cause(run);
+    const explain::Sentence* const cause = sentence_of_cause(run);
     // Without a cause, the sentences nearest to the end of the run are kept.
     const sim::Seq center = cause != nullptr ? run.explanation.cause : run.trace.records.size();
     std::vector<std::string> lines;
     // Each line's rank, its distance from `center` in events, and its index in `lines`.
     std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
-    for (const kv::Sentence& sentence : run.explanation.sentences) {
+    for (const explain::Sentence& sentence : run.explanation.sentences) {
         // The first event is the sentence's own. Events are numbered from 1.
         const sim::Seq event = sentence.events.front();
         std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
@@ -179,7 +179,8 @@ struct MemberChange {
 
 // Notes the fate of each change up to the index that the event's server has committed or applied.
 // With a bug, n1 commits another entry at that index, and n2 later commits the change all the same.
-void settle(std::vector<MemberChange>& changes, const sim::Record& event, kv::TraceIndex& index) {
+void settle(std::vector<MemberChange>& changes, const sim::Record& event,
+            explain::TraceIndex& index) {
     for (MemberChange& change : changes) {
         if (change.appended->a > event.a || change.committed) continue;
         const raft::Term term = index.server(event.node, event.seq).term_at({change.appended->a});
@@ -202,7 +203,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
     using enum kv::TraceKind;
     std::vector<MemberChange> changes;
     bool was_asked = false;
-    kv::TraceIndex index(trace);
+    explain::TraceIndex index(trace);
     for (const sim::Record& event : trace.records) {
         // One call may commit a change, break a rule, and only then report the new members.
         if (last == 0 || event.time > trace.records[last - 1].time) break;

@@ -24,7 +24,7 @@ std::size_t word_count(std::string_view text);
 std::string log_table(const RecordedRun& run, sim::Seq event, raft::Index focus);
 
 // Returns the sentence that is about the cause, or else the first one that mentions it, or null.
-const kv::Sentence* sentence_of_cause(const RecordedRun& run);
+const explain::Sentence* sentence_of_cause(const RecordedRun& run);
 
 // Returns the gist of the explanation, a table with its evidence, and what the Raft logged.
 std::string cause_section(const ShortExplanation& explanation);

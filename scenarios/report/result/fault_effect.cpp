@@ -98,7 +98,7 @@ class FaultReach {
 // Ranks the deliveries and losses of messages by how close they are to an explanation.
 class Closeness {
   public:
-    Closeness(const sim::Trace& trace, const kv::Explanation& explanation, sim::Seq failure)
+    Closeness(const sim::Trace& trace, const explain::Explanation& explanation, sim::Seq failure)
         : decision_(explanation.cause != 0 ? explanation.cause : failure) {
         if (decision_ != 0) server_ = trace.records[decision_ - 1].node;
         for (const sim::Seq shown : explanation.evidence) {
@@ -146,21 +146,22 @@ const sim::Record* retry_of(const sim::Record& send, const sim::Trace& trace) {
 }  // namespace
 
 FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
-                      const kv::Explanation& explanation, sim::Seq failure) {
+                      const explain::Explanation& explanation, sim::Seq failure) {
     const Closeness closeness(trace, explanation, failure);
     std::map<std::string, std::set<sim::Seq>> messages;  // by what happened to them
     const sim::Record* example = nullptr;
     std::string verb;
     std::vector<bool> has_arrived(trace.records.size() + 1);  // by the event that sent it
     for (const sim::Record& event : trace.records)
-        if (ends_message(event)) has_arrived[event.msg] = true;
+        if (explain::ends_message(event)) has_arrived[event.msg] = true;
     for (const sim::Seq start : fault.events) {
         const std::optional<sim::Fault> injected = sim::fault_of(trace, start);
         if (!injected) continue;
         const FaultReach reach(trace, trace.records[start - 1], *injected);
         for (const sim::Record& event : trace.records) {
             const bool is_stuck = event.kind == sim::Kind::send && !has_arrived[event.seq];
-            if (!(ends_message(event) || is_stuck) || event.msg == 0 || event.msg > failure)
+            if (!(explain::ends_message(event) || is_stuck) || event.msg == 0 ||
+                event.msg > failure)
                 continue;
             const char* action = reach.verb_for(event);
             if (action == nullptr) continue;

@@ -93,7 +93,8 @@ std::vector<std::string> sentences_for(const std::vector<TestedFault>& faults, N
 
 }  // namespace
 
-std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanation& explanation,
+std::vector<TestedFault> test_faults(const sim::Trace& trace,
+                                     const explain::Explanation& explanation,
                                      const Repetitions& repeat) {
     const std::vector<Finding> findings = findings_of(trace);
     if (findings.empty() || gravity_of(findings.front()).empty()) return {};
@@ -145,7 +146,7 @@ std::string to_text(const std::vector<TestedFault>& faults, const sim::Trace& tr
     const auto is_needed = [](const TestedFault& fault) { return fault.need == Need::needed; };
     const auto needed = std::ranges::count_if(faults, is_needed);
     const bool names_needed = static_cast<std::size_t>(needed) <= most_faults_named;
-    const EventFormatter formatter(trace, EventFormatter::Wording::sentences);
+    const explain::EventFormatter formatter(trace, explain::EventFormatter::Wording::sentences);
     std::string text;
     for (const TestedFault& fault : faults) {
         if (!names_needed || !is_needed(fault)) continue;

@@ -61,12 +61,13 @@ using Repetitions = std::function<std::vector<RunResult>(const FaultExperiments&
 // Returns the scenario's faults in the order of time, each with its need for the failure that the
 // report opens with. Returns none if the run passed, or if `repeat` doesn't reproduce the trace.
 // Repairs such as `heal`, and the faults that `elect` or the final recovery inject, aren't listed.
-std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanation& explanation,
+std::vector<TestedFault> test_faults(const sim::Trace& trace,
+                                     const explain::Explanation& explanation,
                                      const Repetitions& repeat);
 
 // Returns how the fault acted on messages, with the example that is closest to the explanation.
 FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
-                      const kv::Explanation& explanation, sim::Seq failure);
+                      const explain::Explanation& explanation, sim::Seq failure);
 
 // Returns "This run doesn't fail without 'crash n1' (line 4).", or what else the experiment showed.
 std::string sentence_about(const TestedFault& fault);

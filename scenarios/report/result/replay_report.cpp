@@ -53,7 +53,7 @@ OrderedJson fault_json(const TestedFault& fault) {
 
 // Returns one step of the explanation, with the events, entries, and servers that the page
 // highlights for it. A step that violates a check gets a title, from the finding at the same event.
-OrderedJson step_json(const kv::Sentence& step, const std::vector<Finding>& findings) {
+OrderedJson step_json(const explain::Sentence& step, const std::vector<Finding>& findings) {
     // The title depends on the ID and the subcase, which only the finding has. The first of a
     // step's events is its own, and the others support it.
     Finding violation;
@@ -67,7 +67,7 @@ OrderedJson step_json(const kv::Sentence& step, const std::vector<Finding>& find
                         {"remarks", OrderedJson::array()}};
     for (const raft::EntryId entry : step.entries)
         json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
-    for (const kv::Remark& remark : step.remarks)
+    for (const explain::Remark& remark : step.remarks)
         json["remarks"].push_back({{"server", name_of(remark.server)}, {"words", remark.words}});
     if (!step.log.empty()) json["log"] = step.log;
     return json;
@@ -76,11 +76,11 @@ OrderedJson step_json(const kv::Sentence& step, const std::vector<Finding>& find
 }  // namespace
 
 ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
-                       const kv::Explanation& explanation) {
+                       const explain::Explanation& explanation) {
     const auto verdict = findings.empty() ? Verdict{} : findings.front().verdict;
     ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
     if (report.findings.empty()) return report;
-    if (kv::has_stopped_unexplained(explanation, trace)) report.cause = 0;
+    if (explain::has_stopped_unexplained(explanation, trace)) report.cause = 0;
     report.opening = short_explanation(report.findings, trace, explanation);
     return report;
 }
@@ -99,7 +99,7 @@ std::string report_json(const ReplayReport& report) {
         add_check(finding, shown);
     }
     json["explanation"] = OrderedJson::array();
-    for (const kv::Sentence& step : report.explanation)
+    for (const explain::Sentence& step : report.explanation)
         json["explanation"].push_back(step_json(step, report.findings));
     json["cause"] = report.cause;
     if (!report.opening.losses.empty()) json["opening"] = opening_json(report.opening);

@@ -16,7 +16,7 @@ struct ReplayReport {
     Verdict verdict{};
     std::vector<Finding> findings;  // the first one determines the verdict
     // The steps of the guided tour, which jumps to the first event of each. May be empty.
-    std::vector<kv::Sentence> explanation;
+    std::vector<explain::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
     sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
     ShortExplanation opening{};
@@ -25,7 +25,7 @@ struct ReplayReport {
 
 // REQUIRES: the findings are ranked.
 ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
-                       const kv::Explanation& explanation);
+                       const explain::Explanation& explanation);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,

@@ -124,8 +124,8 @@ std::string other_lines(const RunResult& result, std::size_t most_described, Wor
 
 }  // namespace
 
-bool is_told(const Finding& finding, const kv::Explanation& explanation) {
-    const auto tells = [&](const kv::Sentence& step) {
+bool is_told(const Finding& finding, const explain::Explanation& explanation) {
+    const auto tells = [&](const explain::Sentence& step) {
         return step.text.contains(finding.sentence) ||
                (finding.verdict == Verdict::not_linearizable && step.check == finding.name &&
                 step.events.front() == finding.event);
@@ -218,7 +218,7 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
 }
 
 std::string to_json(const Scenario& scenario, const RunResult& result, const std::string& version,
-                    const kv::Explanation* explanation) {
+                    const explain::Explanation* explanation) {
     Json line;
     line["scenario"] = scenario.source.file;
     line["seed"] = result.seed;
@@ -306,9 +306,9 @@ nlohmann::ordered_json checks_json(const raft::CheckSet& checks) {
     return list;
 }
 
-nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences) {
+nlohmann::ordered_json sentences_json(const std::vector<explain::Sentence>& sentences) {
     auto list = nlohmann::ordered_json::array();
-    for (const kv::Sentence& sentence : sentences) {
+    for (const explain::Sentence& sentence : sentences) {
         list.push_back({{"text", sentence.text}, {"events", sentence.events}});
         if (!sentence.log.empty()) list.back()["log"] = sentence.log;
     }

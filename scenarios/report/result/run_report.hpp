@@ -41,7 +41,7 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
                           const FailureWords& words, Wording wording);
 
 // Returns true if a step of the explanation states the finding.
-bool is_told(const Finding& finding, const kv::Explanation& explanation);
+bool is_told(const Finding& finding, const explain::Explanation& explanation);
 
 // Returns one finding of each ID. The first finding stays first, and the gravest others follow.
 std::vector<Finding> distinct_findings(std::vector<Finding> findings);
@@ -49,7 +49,7 @@ std::vector<Finding> distinct_findings(std::vector<Finding> findings);
 // Returns the result as one line of JSON, including the line break. The order of the keys is fixed,
 // and all numbers are integers. If `explanation` is not null, the last key is "explanation".
 std::string to_json(const Scenario& scenario, const RunResult& result, const std::string& version,
-                    const kv::Explanation* explanation);
+                    const explain::Explanation* explanation);
 
 // Returns the findings as a JSON list, each with all its fields.
 nlohmann::ordered_json findings_json(const std::vector<Finding>& findings);
@@ -61,7 +61,7 @@ nlohmann::ordered_json excused_json(const std::vector<ExcusedFinding>& excused);
 nlohmann::ordered_json checks_json(const raft::CheckSet& checks);
 
 // Returns an explanation as a JSON list of {"text", "events"}.
-nlohmann::ordered_json sentences_json(const std::vector<kv::Sentence>& sentences);
+nlohmann::ordered_json sentences_json(const std::vector<explain::Sentence>& sentences);
 
 // Returns the checks that were not done as a JSON list of {"check", "reason"}.
 nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipped);

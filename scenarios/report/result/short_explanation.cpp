@@ -8,10 +8,10 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/explain/gist.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -32,11 +32,11 @@ std::string with_short_words(std::string_view text) {
     return shortened + cut_to(text, longest_word);
 }
 
-std::vector<ShortExplanation::Event> events_of(const kv::Explanation& story,
+std::vector<ShortExplanation::Event> events_of(const explain::Explanation& story,
                                                const sim::Trace& trace) {
     std::vector<ShortExplanation::Event> events;
     if (story.evidence.empty()) return events;
-    const EventFormatter formatter(trace, EventFormatter::Wording::sentences);
+    const explain::EventFormatter formatter(trace, explain::EventFormatter::Wording::sentences);
     for (const sim::Seq seq : story.evidence) {
         const sim::Record& record = trace.records[seq - 1];
         const std::string sentence =
@@ -46,9 +46,9 @@ std::vector<ShortExplanation::Event> events_of(const kv::Explanation& story,
     return events;
 }
 
-std::vector<std::string> log_at_cause(const kv::Explanation& story) {
+std::vector<std::string> log_at_cause(const explain::Explanation& story) {
     std::vector<std::string> lines;
-    for (const kv::Sentence& sentence : story.sentences)
+    for (const explain::Sentence& sentence : story.sentences)
         for (const std::string& line : sentence.log)
             if (lines.size() < most_log_lines) lines.push_back(cut_to(line, longest_quote));
     return lines;
@@ -56,7 +56,7 @@ std::vector<std::string> log_at_cause(const kv::Explanation& story) {
 
 // An adapter's process holds all servers, so its exit names none. But it was calling the server
 // whose timer has just fired.
-std::string failed_server(const kv::Explanation& story, const sim::Trace& trace) {
+std::string failed_server(const explain::Explanation& story, const sim::Trace& trace) {
     if (story.cause == 0 || !has_stopped_unexplained(story, trace)) return {};
     if (!trace.findings.front().servers.empty()) return {};
     const sim::Record& last = trace.records[story.cause - 1];
@@ -68,10 +68,11 @@ std::string failed_server(const kv::Explanation& story, const sim::Trace& trace)
 
 // An early vote request sets the verdict of a run whose loss is a stale read. If the read doesn't
 // depend on it, this returns a sentence about that request; otherwise an empty string.
-std::string unlinked_verdict(const std::vector<Finding>& findings, const kv::Explanation& story) {
+std::string unlinked_verdict(const std::vector<Finding>& findings,
+                             const explain::Explanation& story) {
     if (findings.empty() || story.sentences.empty()) return {};
     const Finding& verdict = findings.front();
-    const auto tells_it = [&](const kv::Sentence& told) { return told.check == verdict.name; };
+    const auto tells_it = [&](const explain::Sentence& told) { return told.check == verdict.name; };
     if (verdict.gravity != raft::Gravity::hazard || story.wrong_answer.empty() ||
         std::ranges::any_of(story.sentences, tells_it))
         return {};
@@ -104,7 +105,7 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
 // Collects the parts with which every account of a failure opens: what was lost, one sentence about
 // the cause, the events that show it, and what the Raft logged there.
 ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
-                                   const kv::Explanation& story, const std::string& harm_id) {
+                                   const explain::Explanation& story, const std::string& harm_id) {
     ShortExplanation explanation;
     explanation.cause = story.gist;
     for (const Finding* finding : leading_findings(findings, harm_id)) {
@@ -161,7 +162,7 @@ bool is_in_parentheses(std::string_view text, std::size_t position) {
     return last != std::string_view::npos && text[last] == '(';
 }
 
-bool is_stated_by_gist(const Finding& finding, const kv::Explanation& explanation) {
+bool is_stated_by_gist(const Finding& finding, const explain::Explanation& explanation) {
     return finding.name == explanation.check && is_at_cause(finding.event, explanation);
 }
 
@@ -205,7 +206,7 @@ std::string summary_opening(const Finding& finding) {
     return cut_at_word(text, 3 * line_width);
 }
 
-std::string summary_headline(const Finding& finding, const kv::Explanation& explanation) {
+std::string summary_headline(const Finding& finding, const explain::Explanation& explanation) {
     const std::optional<raft::Check> check = raft::check_named(finding.name);
     // The sentence about data that the final recovery has lost says more than the history does.
     if (check == raft::Check::linearizability && finding.subcase != Subcase::lost_data &&
@@ -215,7 +216,7 @@ std::string summary_headline(const Finding& finding, const kv::Explanation& expl
     return fmt::format("{}.", headline_of(*check, finding));
 }
 
-std::string remarks_after_gist(const Finding& finding, const kv::Explanation& explanation) {
+std::string remarks_after_gist(const Finding& finding, const explain::Explanation& explanation) {
     if (!is_stated_by_gist(finding, explanation)) return {};
     const std::size_t stated = kv::first_sentence_of(finding.sentence).size();
     return finding.sentence.substr(std::min(stated, finding.sentence.size()));

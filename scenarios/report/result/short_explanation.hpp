@@ -39,7 +39,8 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
 // Sums up a failure and its story. For a run that wasn't recorded, pass an empty trace and story.
 // REQUIRES: the findings are ranked, and `story` explains this trace.
 ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
-                                   const kv::Explanation& story, const std::string& harm_id = {});
+                                   const explain::Explanation& story,
+                                   const std::string& harm_id = {});
 
 // Explaining a longer run takes so long that a user must ask for it.
 inline constexpr std::size_t most_events_explained_unasked = 500'000;
@@ -60,9 +61,9 @@ std::string summary_opening(const Finding& finding);
 
 // Returns what was lost. If the explanation's gist states this very finding, that is only the
 // check's headline, to avoid the repeat.
-std::string summary_headline(const Finding& finding, const kv::Explanation& explanation);
+std::string summary_headline(const Finding& finding, const explain::Explanation& explanation);
 
 // If the gist states this very finding, returns its further sentences, each after a space.
-std::string remarks_after_gist(const Finding& finding, const kv::Explanation& explanation);
+std::string remarks_after_gist(const Finding& finding, const explain::Explanation& explanation);
 
 }  // namespace whitewater::scenarios

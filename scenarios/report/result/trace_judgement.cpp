@@ -70,7 +70,7 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
         judgement.observations = offline.observations;
         judgement.operations = offline.history.size();
         if (explain == ExplainMode::with_explanation)
-            judgement.explanation = kv::explain(trace, {offline.findings, verdict});
+            judgement.explanation = explain::explain(trace, {offline.findings, verdict});
         return judgement;
     } catch (const CheckFailure& contradiction) {
         // The checkers CHECK what the simulator guarantees. A file needn't keep to that, so the

@@ -20,7 +20,7 @@ enum class ExplainMode : std::uint8_t { findings_only, with_explanation };
 
 struct Judgement {
     std::vector<scenarios::Finding> findings;  // ranked: the first determines the verdict
-    kv::Explanation explanation;               // empty unless requested
+    explain::Explanation explanation;          // empty unless requested
     std::vector<raft::SkippedCheck> skipped;   // checks that lacked evidence
     std::vector<scenarios::Finding> advice;
     std::vector<scenarios::ExcusedFinding> excused;

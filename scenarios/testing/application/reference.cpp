@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "raft/interface/consensus.hpp"
-#include "scenarios/explain/events/words.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::test::detail {
 
@@ -23,7 +23,7 @@ std::string where_different(std::string_view text, std::string_view other) {
     constexpr std::size_t most_characters = 150;  // so that both fit into a summary
     const auto same =
         static_cast<std::size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
-    return scenarios::cut_to(
+    return cut_to(
         same <= context ? in_quotes(text) : "..." + in_quotes(text.substr(same - context)),
         most_characters);
 }

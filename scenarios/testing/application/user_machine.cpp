@@ -6,12 +6,12 @@
 #include <stdexcept>
 
 #include "raft/interface/consensus.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::test::detail {
 
@@ -87,11 +87,11 @@ std::string UserCode::described(std::string_view command) const {
     std::string words;
     if (!options.describe || objection_of([&] { words = options.describe(command); }, *this))
         return in_quotes(command);
-    return printable(scenarios::cut_to(words, longest_quote_of_bytes));
+    return printable(cut_to(words, longest_quote_of_bytes));
 }
 
 std::string in_quotes(std::string_view bytes) {
-    return scenarios::string_literal(scenarios::cut_to(bytes, longest_quote_of_bytes));
+    return scenarios::string_literal(cut_to(bytes, longest_quote_of_bytes));
 }
 
 UserMachine::UserMachine(const UserCode& code, Era era) : code_(code), era_(era) {

@@ -43,16 +43,16 @@ class FileStoryTest : public ::testing::Test {
              .a = change,
              .b = static_cast<std::uint64_t>(fate)},
             trace.text_of(change));
-        return kv::file_loss_sentence(trace, trace.records.back());
+        return explain::file_loss_sentence(trace, trace.records.back());
     }
     std::string rows() const {
         std::string text;
-        for (const auto& row : kv::file_story(trace).rows)
+        for (const auto& row : explain::file_story(trace).rows)
             text += (row.follows_gap ? "... " : "") + row.words + "|" + row.fate + "\n";
         return text;
     }
     std::string shown(sim::Seq event) const {
-        return EventFormatter(trace).describe(trace.records[event - 1]);
+        return explain::EventFormatter(trace).describe(trace.records[event - 1]);
     }
 
     sim::Trace trace;
@@ -96,7 +96,7 @@ TEST_F(FileStoryTest, GroupsWritesOnlyIfTheyShareTheirFate) {
     EXPECT_EQ(rows(),
               "wrote 200 bytes to 'log' in 40 calls|\nwrote 300 bytes to 'log' in 60 "
               "calls|lost\nlost power|\n");
-    const auto losses = kv::file_story(trace).losses;
+    const auto losses = explain::file_story(trace).losses;
     ASSERT_EQ(losses.size(), 1U);
     EXPECT_TRUE(losses[0].text.ends_with(" It also hit 59 other changes."));
 }
@@ -123,9 +123,9 @@ TEST_F(FileStoryTest, AFailedAppendIsNeitherATruncationNorAPromise) {
 
 TEST_F(FileStoryTest, SkipsALostFileThatWasRemovedAnyway) {
     lose(call(create, "probe"));
-    EXPECT_EQ(kv::file_story(trace).losses.size(), 1U);
+    EXPECT_EQ(explain::file_story(trace).losses.size(), 1U);
     lose(call(unlink, "probe"));
-    EXPECT_EQ(kv::file_story(trace).losses.size(), 0U);
+    EXPECT_EQ(explain::file_story(trace).losses.size(), 0U);
 }
 
 TEST_F(FileStoryTest, NamesAnUnfinishedReplacementAndNoLossOfAnEarlierCrash) {
@@ -135,7 +135,7 @@ TEST_F(FileStoryTest, NamesAnUnfinishedReplacementAndNoLossOfAnEarlierCrash) {
     add({.kind = static_cast<sim::Kind>(kv::TraceKind::recovered)});
     const sim::Seq removal = call(unlink, "meta");
     crash(CrashStyle::killed);
-    const auto losses = kv::file_story(trace).losses;
+    const auto losses = explain::file_story(trace).losses;
     ASSERT_EQ(losses.size(), 1U);
     EXPECT_EQ(losses[0].events.front(), removal);
     EXPECT_EQ(rows(),
@@ -143,7 +143,7 @@ TEST_F(FileStoryTest, NamesAnUnfinishedReplacementAndNoLossOfAnEarlierCrash) {
               "removed 'meta'|not replaced\nended without a power loss|\n");
     call(rename, "new -> meta");
     crash(CrashStyle::killed);
-    EXPECT_TRUE(kv::file_story(trace).losses.empty());
+    EXPECT_TRUE(explain::file_story(trace).losses.empty());
 }
 
 TEST_F(FileStoryTest, ALostTermIsNotBlamedOnAnotherFile) {
@@ -151,9 +151,9 @@ TEST_F(FileStoryTest, ALostTermIsNotBlamedOnAnotherFile) {
     call(write, "meta");
     add({.kind = static_cast<sim::Kind>(kv::TraceKind::persisting), .term = 1});
     lose(call(write, "log"));
-    EXPECT_TRUE(kv::file_story(trace).losses.empty());
+    EXPECT_TRUE(explain::file_story(trace).losses.empty());
     lose(call(write, "meta"), torn);
-    EXPECT_EQ(kv::file_story(trace).losses.size(), 1U);
+    EXPECT_EQ(explain::file_story(trace).losses.size(), 1U);
 }
 
 TEST_F(FileStoryTest, ALossIsNotBlamedOnAFileThatNoSaveHasChanged) {
@@ -165,7 +165,8 @@ TEST_F(FileStoryTest, ALossIsNotBlamedOnAFileThatNoSaveHasChanged) {
     crash(CrashStyle::losing);
     for (const sim::Seq change : {diary, folder, term, new_segment}) lose(change);
     std::vector<sim::Seq> blamed;
-    for (const kv::Sentence& loss : kv::file_story(trace).losses) blamed.push_back(loss.events[1]);
+    for (const explain::Sentence& loss : explain::file_story(trace).losses)
+        blamed.push_back(loss.events[1]);
     EXPECT_EQ(blamed, (std::vector{folder, term, new_segment}));
 }
 
@@ -176,11 +177,11 @@ TEST_F(FileStoryTest, DamageComesFirstUnlessAnEarlierStartHasMetIt) {
     lose(change);
     add({.kind = sim::Kind::file_damaged, .a = 42, .b = 5}, "log");
     add({.kind = sim::Kind::boot, .a = 2});
-    EXPECT_EQ(kv::file_story(trace).losses.front().text,
+    EXPECT_EQ(explain::file_story(trace).losses.front().text,
               "While the server was down, bit 5 of byte 42 of 'log' flipped.");
     crash(CrashStyle::killed);
     add({.kind = sim::Kind::boot, .a = 3});
-    EXPECT_EQ(kv::file_story(trace).losses.front().events[1], change);
+    EXPECT_EQ(explain::file_story(trace).losses.front().events[1], change);
 }
 
 TEST_F(FileStoryTest, TheEndOfAProcessIsNoPowerLoss) {

@@ -21,7 +21,7 @@ ExplainedRun explained_text(const std::string& text) {
 }
 
 std::string cause_of(const ExplainedRun& run) {
-    for (const kv::Sentence& sentence : run.explanation.sentences)
+    for (const explain::Sentence& sentence : run.explanation.sentences)
         if (sentence.events.front() == run.explanation.cause) return sentence.text;
     return {};
 }
@@ -70,9 +70,10 @@ TEST(ExplainedInput, OfAnAcknowledgmentIsNoMessageOfALaterTerm) {
                                  .node = node(2),
                                  .peer = node(1),
                                  .term = term});
-        kv::TraceIndex index(trace);
+        explain::TraceIndex index(trace);
         const raft::Findings findings;
-        return kv::decisions::TraceQueries(trace, index, findings).triggering_input(arrival + 1);
+        return explain::decisions::TraceQueries(trace, index, findings)
+            .triggering_input(arrival + 1);
     };
     EXPECT_NE(input_of_acknowledgment(5), 0U);
     EXPECT_EQ(input_of_acknowledgment(3), 0U);
@@ -146,8 +147,8 @@ TEST(ExplainedDecision, BlamesNobodyInAHealthyRunThatIsCalledAStall) {
         trace.verdict = "a stall";
         trace.findings = {
             {.verdict = "liveness", .name = "recovery", .at = trace.records.back().time}};
-        const kv::Explanation explanation =
-            kv::explain(trace, {raft::Findings{}, linearizability::Verdict{}});
+        const explain::Explanation explanation =
+            explain::explain(trace, {raft::Findings{}, linearizability::Verdict{}});
         EXPECT_EQ(explanation.decision, "") << seed;
         EXPECT_EQ(explanation.refuted, std::vector<std::string>{}) << seed;
     }
@@ -155,24 +156,24 @@ TEST(ExplainedDecision, BlamesNobodyInAHealthyRunThatIsCalledAStall) {
 
 TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     const sim::Trace& trace = run_of("lost_append_not_resent").trace;
-    kv::TraceIndex index(trace);
+    explain::TraceIndex index(trace);
     const raft::Findings findings;
-    const kv::decisions::TraceQueries run(trace, index, findings);
-    const kv::Statement decision = kv::decisions::missing_action(run).value();
+    const explain::decisions::TraceQueries run(trace, index, findings);
+    const explain::Statement decision = explain::decisions::missing_action(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
     for (std::size_t i = 0; i < decision.facts.size(); ++i) {
-        kv::Statement altered = decision;
-        kv::CitedFact* ground = &altered.facts[i];
-        if (auto* cited = std::get_if<kv::CitedEvent>(ground)) ++cited->details.at(0).value;
-        if (auto* state = std::get_if<kv::CitedState>(ground)) ++state->term.value;
-        if (auto* counted = std::get_if<kv::EventCount>(ground)) ++counted->count;
+        explain::Statement altered = decision;
+        explain::CitedFact* ground = &altered.facts[i];
+        if (auto* cited = std::get_if<explain::CitedEvent>(ground)) ++cited->details.at(0).value;
+        if (auto* state = std::get_if<explain::CitedState>(ground)) ++state->term.value;
+        if (auto* counted = std::get_if<explain::EventCount>(ground)) ++counted->count;
         EXPECT_FALSE(is_confirmed(altered, trace)) << i;
     }
-    const auto appends = kv::sends(run[decision.seq].node, raft::MessageKind::append_entries);
-    for (const kv::CitedFact& wrong :
+    const auto appends = explain::sends(run[decision.seq].node, raft::MessageKind::append_entries);
+    for (const explain::CitedFact& wrong :
          {run.never(appends, 1), run.majority(appends, decision.seq, decision.seq),
-          kv::CitedFact{kv::ExitMessage{"panic"}}})
-        EXPECT_FALSE(is_confirmed(kv::Statement(1).cite(wrong), trace));
+          explain::CitedFact{explain::ExitMessage{"panic"}}})
+        EXPECT_FALSE(is_confirmed(explain::Statement(1).cite(wrong), trace));
 }
 
 TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
@@ -193,7 +194,7 @@ TEST(GuestLog, HasTheLinesOfOneCallOnce) {
     add(sim::Kind::send, node(1), 1, "the words of a message");
     add(sim::Kind::disk_write, node(1), 1, "saved");
     add(sim::Kind::timer_fired, node(2), 0, "another server");
-    kv::GuestLog log(trace);
+    explain::GuestLog log(trace);
     EXPECT_EQ(log.take_lines_of(2), (std::vector<std::string>{"timeout", "standing", "saved"}));
     EXPECT_EQ(log.take_lines_of(3), std::vector<std::string>{});
 }

@@ -17,7 +17,7 @@ using ::testing::IsSubstring;
 
 TEST(Gist, IsOneShortSentenceForEachPlantedBug) {
     for (const ExplainedRun& run : all_runs()) {
-        const kv::Explanation& told = run.explanation;
+        const explain::Explanation& told = run.explanation;
         if (told.is_decision) {
             EXPECT_EQ(kv::first_sentence_of(told.gist), told.gist) << run.name;
         }
@@ -65,9 +65,10 @@ TEST(Gist, NamesTheLearnersThatConfirmedARead) {
 TEST(Gist, ClaimsNoWrongDecisionIfOnlyAPropertyIsBroken) {
     std::size_t properties = 0;
     for (const ExplainedRun& run : all_runs())
-        for (const kv::Statement& violation : statements_like(run, "\"election safety\"")) {
+        for (const explain::Statement& violation : statements_like(run, "\"election safety\"")) {
             ++properties;
-            const kv::Explanation told = kv::checked({kv::Step{{violation}}}, run.trace);
+            const explain::Explanation told =
+                explain::checked({explain::Step{{violation}}}, run.trace);
             EXPECT_FALSE(told.is_decision) << run.name;
             EXPECT_PRED_FORMAT2(IsSubstring, "\": " + told.gist, violation.text);
         }
@@ -99,9 +100,9 @@ TEST(Complaint, IsTheErrorThatAServerStillRepeatsAtTheEnd) {
     log(20, "[ERROR] cannot reach n3, attempt ");
     log(18, "[INFO] heartbeat ");
     log(2, "[ERROR] log not found at ");
-    EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(), "");
+    EXPECT_EQ(explain::GuestLog(trace).most_frequent_warning(), "");
     log(1, "[ERROR] log not found at ");
-    EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(),
+    EXPECT_EQ(explain::GuestLog(trace).most_frequent_warning(),
               "n2 logged at least 3 lines like this: [ERROR] log not found at 41");
 }
 

@@ -112,7 +112,7 @@ TEST(MarkedEvent, IsNoneIfTheTraceEndsBeforeACrash) {
     for (const Duration later : {Duration{0}, Duration{1}}) {
         trace.findings = {
             {"safety", "crash", "crash.x", "it crashed", last.time + later, last.seq}};
-        EXPECT_TRUE(kv::explain(trace, {offline.findings, verdict}).evidence.empty());
+        EXPECT_TRUE(explain::explain(trace, {offline.findings, verdict}).evidence.empty());
     }
 }
 
@@ -130,7 +130,7 @@ TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     std::erase_if(run.trace.findings,
                   [](const auto& finding) { return finding.id != "quorum_recount.votes"; });
     const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
-    run.explanation = kv::explain(run.trace, {offline.findings, linearizability::Verdict{}});
+    run.explanation = explain::explain(run.trace, {offline.findings, linearizability::Verdict{}});
     EXPECT_PRED_FORMAT2(IsSubstring, "weren't durable when n2 and n3 sent them", run.text());
     EXPECT_FALSE(run.explanation.is_decision) << run.explanation.gist;
 }
@@ -171,7 +171,7 @@ TEST(KeptEntry, IsNotCalledAppended) {
     add(kv::TraceKind::snapshot_loaded, 7);
     const sim::Record kept = add(kv::TraceKind::appended, 8);
     const sim::Record sent_later = add(kv::TraceKind::appended, 9);
-    const EventFormatter formatter(trace);
+    const explain::EventFormatter formatter(trace);
     EXPECT_EQ(formatter.describe(kept), "n3 has entry 8 (term 1) after the snapshot");
     EXPECT_EQ(formatter.describe(sent_later), "n3 appends entry 9 (term 1)");
 }
@@ -316,9 +316,9 @@ TEST(SnapshotReply, MayBeAnAppendReplyThatFollowsAWrite) {
         {.seq = 3, .cause = 2, .kind = sim::Kind::send, .node = node(5)}};
     const sim::Record arrival{.label = label(append_entries_reply), .peer = node(5), .msg = 3};
     const auto event_at = [&](sim::Seq seq) { return events[seq - 1]; };
-    EXPECT_TRUE(kv::answers_snapshot(arrival, event_at));
+    EXPECT_TRUE(explain::answers_snapshot(arrival, event_at));
     events[0].label = label(append_entries);
-    EXPECT_FALSE(kv::answers_snapshot(arrival, event_at));
+    EXPECT_FALSE(explain::answers_snapshot(arrival, event_at));
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ TEST(Panic, NamesTheChangeOfMembersThatTheServerDidNotUseYet) {
                        .servers = {node(2)}}};
     const kv::OfflineJudgement offline = kv::judge_offline(trace);
     const linearizability::Verdict verdict = linearizability::check(offline.history);
-    const ExplainedRun run{"", trace, kv::explain(trace, {offline.findings, verdict}), {}};
+    const ExplainedRun run{"", trace, explain::explain(trace, {offline.findings, verdict}), {}};
     EXPECT_PRED_FORMAT2(IsSubstring, "The last change of members in its log was entry 2, which n1",
                         run.text());
 }

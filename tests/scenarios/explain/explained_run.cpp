@@ -38,10 +38,10 @@ ExplainedRun explained(const Scenario& scenario, std::uint64_t seed) {
 
     const kv::OfflineJudgement offline = kv::judge_offline(made.trace);
     const linearizability::Verdict verdict = linearizability::check(offline.history);
-    const kv::DetectedViolations detected{offline.findings, verdict};
-    kv::TraceIndex index(made.trace);
-    made.steps = kv::ExplanationBuilder(index, detected).build();
-    made.explanation = kv::explain(made.trace, detected);
+    const explain::DetectedViolations detected{offline.findings, verdict};
+    explain::TraceIndex index(made.trace);
+    made.steps = explain::ExplanationBuilder(index, detected).build();
+    made.explanation = explain::explain(made.trace, detected);
     return made;
 }
 
@@ -67,11 +67,12 @@ std::vector<std::reference_wrapper<const ExplainedRun>> all_runs() {
     return runs;
 }
 
-std::vector<kv::Statement> statements_like(const ExplainedRun& run, const std::string& pattern) {
+std::vector<explain::Statement> statements_like(const ExplainedRun& run,
+                                                const std::string& pattern) {
     const std::regex expression(pattern);
-    std::vector<kv::Statement> found;
-    for (const kv::Step& step : run.steps)
-        for (const kv::Statement& statement : step.statements)
+    std::vector<explain::Statement> found;
+    for (const explain::Step& step : run.steps)
+        for (const explain::Statement& statement : step.statements)
             if (std::regex_search(statement.text, expression)) found.push_back(statement);
     return found;
 }

@@ -15,13 +15,13 @@ namespace whitewater::scenarios {
 struct ExplainedRun {
     std::string name;  // "count_stale_votes"
     sim::Trace trace;
-    kv::Explanation explanation;
-    std::vector<kv::Step> steps;
+    explain::Explanation explanation;
+    std::vector<explain::Step> steps;
 
     // Returns the explanation, one step per line.
     std::string text() const {
         std::string all;
-        for (const kv::Sentence& each : explanation.sentences) all += each.text + "\n";
+        for (const explain::Sentence& each : explanation.sentences) all += each.text + "\n";
         return all;
     }
 };
@@ -40,6 +40,7 @@ const ExplainedRun& run_of(const std::string& bug);
 std::vector<std::reference_wrapper<const ExplainedRun>> all_runs();
 
 // Returns the statements of the run's steps whose text has a match of the regular expression.
-std::vector<kv::Statement> statements_like(const ExplainedRun& run, const std::string& pattern);
+std::vector<explain::Statement> statements_like(const ExplainedRun& run,
+                                                const std::string& pattern);
 
 }  // namespace whitewater::scenarios

@@ -52,7 +52,7 @@ TEST(ExplanationsOfBugs, MatchTheTranscript) {
     std::string text;
     for (const ExplainedRun& run : all_runs()) {
         text += run.name + "\n";
-        for (const kv::Sentence& each : run.explanation.sentences)
+        for (const explain::Sentence& each : run.explanation.sentences)
             text += fmt::format("  {}: {}\n", each.events.front(), each.text);
     }
     testing::expect_transcript("tests/scenarios/transcripts/explanations_of_bugs.txt", text);
@@ -74,7 +74,7 @@ TEST(ExplanationsOfBugs, NameOnlyServersThatVotedForTheLeader) {
         "(n[0-9]+) became leader of term ([0-9]+) with (?:only )?the votes? of " + list);
     std::size_t found = 0;
     for (const ExplainedRun& run : all_runs()) {
-        for (const kv::Sentence& step : run.explanation.sentences) {
+        for (const explain::Sentence& step : run.explanation.sentences) {
             std::sregex_iterator at(step.text.begin(), step.text.end(), elected);
             for (; at != std::sregex_iterator(); ++at, ++found) {
                 const NodeId leader = servers_in((*at)[1]).front();
@@ -93,7 +93,7 @@ TEST(ExplanationsOfBugs, SayThatAServerVotedTwiceOnlyIfItDid) {
     const std::regex both(list + " voted in both elections");
     std::size_t found = 0;
     for (const ExplainedRun& run : all_runs()) {
-        for (const kv::Sentence& step : run.explanation.sentences) {
+        for (const explain::Sentence& step : run.explanation.sentences) {
             std::smatch match;
             if (!std::regex_search(step.text, match, both)) continue;
             ++found;
@@ -120,24 +120,24 @@ TEST(ExplanationsOfBugs, SayThatAVoteWasCountedTwice) {
 }
 
 // Returns copies of the fact, each of which is false in another way.
-std::vector<kv::CitedFact> falsified(const kv::CitedEvent& cited) {
-    std::vector<kv::CitedEvent> changed(4, cited);
+std::vector<explain::CitedFact> falsified(const explain::CitedEvent& cited) {
+    std::vector<explain::CitedEvent> changed(4, cited);
     ++changed[0].record.term;
     changed[1].text += "?";
     changed[2].details.push_back({});
-    changed[3].pattern = kv::EventPattern{cited.record.kind}.in_term(cited.record.term + 1);
+    changed[3].pattern = explain::EventPattern{cited.record.kind}.in_term(cited.record.term + 1);
     return {changed.begin(), changed.end()};
 }
 
-std::vector<kv::CitedFact> falsified(const kv::EventCount& counted) {
-    std::vector<kv::EventCount> changed(2, counted);
-    changed[0].count += counted.bound == kv::EventCount::Bound::at_least ? 1'000'000 : 1;
+std::vector<explain::CitedFact> falsified(const explain::EventCount& counted) {
+    std::vector<explain::EventCount> changed(2, counted);
+    changed[0].count += counted.bound == explain::EventCount::Bound::at_least ? 1'000'000 : 1;
     changed[1].span = Duration{-1};
     return {changed.begin(), changed.end()};
 }
 
-std::vector<kv::CitedFact> falsified(const kv::CitedState& state) {
-    std::vector<kv::CitedState> changed(6, state);
+std::vector<explain::CitedFact> falsified(const explain::CitedState& state) {
+    std::vector<explain::CitedState> changed(6, state);
     changed[0].role = state.role == raft::Role::leader ? raft::Role::follower : raft::Role::leader;
     ++changed[1].term.value;
     ++changed[2].vote.value;
@@ -147,33 +147,33 @@ std::vector<kv::CitedFact> falsified(const kv::CitedState& state) {
     return {changed.begin(), changed.end()};
 }
 
-std::vector<kv::CitedFact> falsified(const kv::EntryCopy& copy) {
-    using enum kv::EntryCopy::Presence;
-    std::vector<kv::EntryCopy> changed(2, copy);
+std::vector<explain::CitedFact> falsified(const explain::EntryCopy& copy) {
+    using enum explain::EntryCopy::Presence;
+    std::vector<explain::EntryCopy> changed(2, copy);
     changed[0].presence = copy.presence == absent ? in_log : absent;
     changed[1].presence = copy.presence == durable ? not_durable : durable;
     if (copy.presence == in_log) changed.pop_back();
     return {changed.begin(), changed.end()};
 }
 
-std::vector<kv::CitedFact> falsified(const kv::ExitMessage& words) {
-    return {kv::ExitMessage{words.text + "?"}};
+std::vector<explain::CitedFact> falsified(const explain::ExitMessage& words) {
+    return {explain::ExitMessage{words.text + "?"}};
 }
 
 TEST(ExplanationsOfBugs, AreRefutedIfOneFactChanges) {
     std::set<std::size_t> kinds;
-    const auto expect_refuted = [&](const ExplainedRun& run, const kv::Statement& statement) {
-        for (const kv::CitedFact& fact : statement.facts) {
+    const auto expect_refuted = [&](const ExplainedRun& run, const explain::Statement& statement) {
+        for (const explain::CitedFact& fact : statement.facts) {
             kinds.insert(fact.index());
-            for (const kv::CitedFact& wrong :
+            for (const explain::CitedFact& wrong :
                  std::visit([](const auto& cited) { return falsified(cited); }, fact))
-                EXPECT_FALSE(is_confirmed(kv::Statement(statement).cite(wrong), run.trace))
+                EXPECT_FALSE(is_confirmed(explain::Statement(statement).cite(wrong), run.trace))
                     << run.name << ": " << statement.text;
         }
     };
     for (const char* bug : {"fig8_commit_old_term", "ack_before_fsync", "lease_from_answer",
                             "forget_vote_on_restart", "ack_of_earlier_life"})
-        for (const kv::Statement& statement : statements_like(run_of(bug), "."))
+        for (const explain::Statement& statement : statements_like(run_of(bug), "."))
             expect_refuted(run_of(bug), statement);
     EXPECT_EQ(kinds.size(), 4U);  // only a panic has an ExitMessage
 }
@@ -184,7 +184,7 @@ TEST(ExplanationsOfBugs, AreRefutedByATraceWithoutTheVotesThatTheyName) {
     for (Record& event : without_votes.records)
         if (has_kind(event, TraceKind::vote_sent)) ++event.term;
     expect_statement(run, "with the votes of");
-    for (const kv::Statement& election : statements_like(run, "with the votes of"))
+    for (const explain::Statement& election : statements_like(run, "with the votes of"))
         EXPECT_FALSE(is_confirmed(election, without_votes)) << election.text;
 }
 

@@ -13,7 +13,7 @@
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
 
-namespace whitewater::kv::explanation_test {
+namespace whitewater::explain::recorded_runs_test {
 namespace {
 
 using sim::Trace;
@@ -33,7 +33,7 @@ Trace recorded(const std::string& name) {
 struct CheckedRun {
     explicit CheckedRun(Trace recorded)
         : trace(std::move(recorded)),
-          offline(judge_offline(trace)),
+          offline(kv::judge_offline(trace)),
           verdict(linearizability::check(offline.history)) {}
 
     DetectedViolations detected() const { return {offline.findings, verdict}; }
@@ -43,7 +43,7 @@ struct CheckedRun {
     }
 
     Trace trace;
-    OfflineJudgement offline;
+    kv::OfflineJudgement offline;
     linearizability::Verdict verdict;
 };
 
@@ -166,4 +166,4 @@ TEST(Explanation, NamesTheChecksEntriesAndServersOfItsSteps) {
 }
 
 }  // namespace
-}  // namespace whitewater::kv::explanation_test
+}  // namespace whitewater::explain::recorded_runs_test

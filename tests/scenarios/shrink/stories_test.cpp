@@ -91,10 +91,10 @@ void expect_explanation_of_each_step(const Story& story) {
     const sim::Trace trace = TracedRun(story.scenario, story.scenario.setup.seed).trace;
     const kv::OfflineJudgement offline = kv::judge_offline(trace);
     const linearizability::Verdict history = linearizability::check(offline.history);
-    const kv::Explanation explanation = kv::explain(trace, {offline.findings, history});
+    const explain::Explanation explanation = explain::explain(trace, {offline.findings, history});
     EXPECT_EQ(explanation.refuted, std::vector<std::string>{});
     std::string text;
-    for (const kv::Sentence& sentence : explanation.sentences) text += sentence.text + "\n";
+    for (const explain::Sentence& sentence : explanation.sentences) text += sentence.text + "\n";
     std::size_t offset = 0;
     for (const Step& step : story.scenario.steps) {
         offset = text.find('"' + step.text + '"', offset);

@@ -88,7 +88,7 @@ TEST(ReplayPage, ContainsTheReportAsJson) {
 }
 
 TEST(ReplayPage, NamesTheCauseOfTheExplanation) {
-    kv::Explanation explanation;
+    explain::Explanation explanation;
     explanation.cause = 7;
     EXPECT_EQ(nlohmann::json::parse(
                   scenarios::report_json(scenarios::report_of({}, {}, explanation)))["cause"],

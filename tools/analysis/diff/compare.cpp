@@ -427,7 +427,7 @@ class EventNamer {
 
     // Hashes the word for a number, because another version may number the same words differently.
     static std::uint64_t value(const sim::WordList* words, std::uint64_t number) {
-        const std::string_view word = scenarios::word_in(words, number);
+        const std::string_view word = explain::word_in(words, number);
         return word.empty() ? number : hash_text(word);
     }
 

@@ -67,7 +67,7 @@ std::string format_comparison(const sim::Trace& a, const sim::Trace& b,
 // A run with the words for its events.
 struct ComparedRun {
     const sim::Trace& trace;
-    scenarios::EventFormatter formatter{trace};
+    explain::EventFormatter formatter{trace};
 
     const sim::Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
     std::string describe(sim::Seq seq) const { return formatter.describe(at(seq)); }
@@ -112,7 +112,7 @@ OperationAliases replaced_operations(const sim::Trace& a, const sim::Trace& b);
 
 // Returns true if the event delivers or loses a message whose sending is in the trace.
 inline bool ends_earlier_message(const sim::Record& record) {
-    return scenarios::ends_message(record) && record.msg != 0 && record.msg < record.seq;
+    return explain::ends_message(record) && record.msg != 0 && record.msg < record.seq;
 }
 
 }  // namespace whitewater::tools

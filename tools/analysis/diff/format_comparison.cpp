@@ -143,7 +143,7 @@ class ComparisonFormatter {
         if (difference.b == 0) return "an event that is only in A";
         if (difference.a == 0) return "an event that is only in B";
         const bool is_moved = difference.kind == Difference::Kind::moved;
-        if (scenarios::ends_message(event_of(difference)))
+        if (explain::ends_message(event_of(difference)))
             return is_moved ? "the same message arrived at a different time"
                             : "the same message ended differently";
         if (is_moved) return "the same event at a different time or with a different cause";

@@ -11,7 +11,7 @@
 
 namespace whitewater::tools {
 
-using scenarios::word_or_number;
+using explain::word_or_number;
 using sim::Names;
 using sim::Record;
 
@@ -54,7 +54,7 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     if (!run.describe(seq).contains(text)) fields.emplace_back("text", text);
     for (const sim::Fact& fact : run.trace.facts) {
         if (fact.seq != seq) continue;
-        const scenarios::FactWords words = run.formatter.describe(fact);
+        const explain::FactWords words = run.formatter.describe(fact);
         fields.emplace_back("sets " + words.field, words.before + " -> " + words.after);
     }
     return fields;
@@ -154,7 +154,7 @@ std::vector<std::string> messages_that_waited(const ComparedRun& run, sim::Seq i
 sim::Seq input_of(const sim::Trace& trace, sim::Seq event) {
     while (true) {
         const sim::Record& effect = trace.records[event - 1];
-        if (effect.cause == 0 || effect.cause >= event || scenarios::ends_message(effect)) break;
+        if (effect.cause == 0 || effect.cause >= event || explain::ends_message(effect)) break;
         const sim::Record& cause = trace.records[effect.cause - 1];
         if (cause.node != effect.node || cause.time != effect.time) break;
         event = effect.cause;

@@ -56,7 +56,7 @@ string(JOIN "|" seldom /scenarios/ /kv/linearizability/ /kv/client/connections
   /kv/store/trace_schema
   /raft/invariants/audit/ /raft/invariants/judge/ /safety/known /safety/causes /safety/findings
   /safety/old_signatures /safety/checks/sequences /sim/disk/file_system/ /sim/trace/files/header
-  /sim/trace/names /sim/trace/upgrade/)
+  /sim/base/words /sim/trace/names /sim/trace/upgrade/)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})

@@ -20,12 +20,12 @@ namespace whitewater::live {
 
 namespace {
 
-using scenarios::EventFormatter;
+using explain::EventFormatter;
 
 struct OpenTrace {
     std::string file;
     std::unique_ptr<sim::TraceParts> parts;
-    std::optional<scenarios::EventFormatter> formatter;
+    std::optional<explain::EventFormatter> formatter;
     sim::WidePositions positions;
     // The numbers too large for the page's columns, at their `positions`.
     std::vector<std::uint64_t> wide;
@@ -87,7 +87,7 @@ extern "C" PartTable whitewater_read() {
         current = std::make_unique<OpenTrace>();
         current->file = request();
         current->parts = sim::parts_of_binary(as_bytes(current->file), "trace");
-        current->formatter.emplace(read_next_part(), scenarios::EventFormatter::Wording::sentences);
+        current->formatter.emplace(read_next_part(), explain::EventFormatter::Wording::sentences);
         return {header_json(current->parts->so_far())};
     });
 }
@@ -184,9 +184,9 @@ extern "C" PartTable whitewater_why(std::size_t seq) {
         if (!request().empty()) trace = trace_in(request());
         if (seq == 0 || seq > trace.records.size())
             throw std::runtime_error("the trace has no such event");
-        const scenarios::Reasons reasons = scenarios::reasons_for(trace, seq);
+        const explain::Reasons reasons = explain::reasons_for(trace, seq);
         Parts parts{std::to_string(reasons.omitted_faults)};
-        for (const scenarios::Reason& reason : reasons.lines) {
+        for (const explain::Reason& reason : reasons.lines) {
             parts.push_back(std::to_string(reason.event));
             parts.push_back(reason.sentence);
         }

@@ -57,7 +57,7 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
     options.trace = &trace;
     const scenarios::RunResult result = scenarios::run(scenario, options);
     trace.version = WHITEWATER_VERSION;
-    kv::Explanation explanation;
+    explain::Explanation explanation;
     if (mode == scenarios::ExplainMode::with_explanation) {
         const auto judged = scenarios::judge(trace, trace.scenario_file, mode);
         // If the trace can't be judged, the report still has the run's own findings.

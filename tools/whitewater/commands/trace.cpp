@@ -45,7 +45,7 @@ struct TraceCommandOptions {
     std::string file;
     FormatRow format = formats[0];
     scenarios::EventFilter filter;
-    scenarios::MermaidSize size;
+    explain::MermaidSize size;
     std::string output;  // empty: standard output
 };
 
@@ -55,7 +55,7 @@ po::options_description trace_options() {
                           "convert to jsonl, binary, shiviz, perfetto, history, or mermaid")(
         "output,o", text_value("FILE"),
         "write to this file (default, or if it is -: standard output)");
-    add_limit_option(options, scenarios::MermaidSize().most_lines,
+    add_limit_option(options, explain::MermaidSize().most_lines,
                      "draw at most this many arrows and notes (mermaid only)");
     po::options_description filter("select events (shiviz, perfetto, and mermaid only)");
     add_filter_options(filter);

@@ -73,7 +73,7 @@ void stop_for_debugger(const Guest* guest) {
 }
 
 void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
-    const scenarios::EventFormatter formatter(run.trace);
+    const explain::EventFormatter formatter(run.trace);
     const auto& records = run.trace.records;
     const sim::Record* const input = input_of_call(run, call);
     print_err("stopped at {}, before this call: {} {}\n", to_text(call.time), name_of(call.node),

@@ -288,7 +288,7 @@ class Runner final : RunSource {
                     const std::optional<scenarios::UpgradeVerdict>& upgrade = {}) {
         const bool should_explain = options_.explain && result.verdict != Verdict::interrupted &&
                                     (result.verdict != Verdict::passed || !has_many_runs());
-        kv::Explanation explanation;
+        explain::Explanation explanation;
         if (should_explain)
             if (const auto trace = files_.trace_to_explain({result.seed, current_}))
                 explanation = explanation_of(*trace);

@@ -27,7 +27,7 @@ std::string state_table(const sim::Trace& trace, sim::Seq event) {
     table += fmt::format(row, "server", "role", "term", term_width, "vote", "last entry", "of term",
                          "durable", "commit");
     const raft::TermNotation notation(traits);
-    kv::TraceIndex index(trace);
+    explain::TraceIndex index(trace);
     for (const NodeId server : index.servers()) {
         const kv::ServerView& view = index.server(server, event);
         if (!view.is_up) {
@@ -51,7 +51,7 @@ std::size_t explanation_width() {
     return std::clamp(terminal, fewest_columns, scenarios::explanation_columns);
 }
 
-std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace) {
+std::string cause_lines(const explain::Explanation& explanation, const sim::Trace& trace) {
     const auto opening = scenarios::short_explanation({}, trace, explanation);
     const std::string lines = to_text(opening, 2, explanation_width());
     return lines.empty() ? "" : opening.heading + "\n" + lines;
@@ -61,7 +61,7 @@ std::string_view title_of_explanation(bool failed) {
     return failed ? "how it happened" : "what happened to the unconfirmed writes";
 }
 
-std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
+std::string to_text(const explain::Explanation& explanation, const sim::Trace& trace,
                     std::string_view title) {
     if (explanation.sentences.empty()) return {};
     const std::size_t columns = explanation_width();
@@ -69,8 +69,8 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
     std::size_t number = 0;
     // In these cases, there is no cause to mark.
     bool has_marked = (trace.findings.empty() && !explanation.is_decision) ||
-                      kv::has_stopped_unexplained(explanation, trace);
-    for (const kv::Sentence& sentence : explanation.sentences) {
+                      explain::has_stopped_unexplained(explanation, trace);
+    for (const explain::Sentence& sentence : explanation.sentences) {
         const sim::Seq seq = sentence.events.front();
         const bool is_cause = !has_marked && seq == explanation.cause;
         has_marked = has_marked || is_cause;
@@ -86,7 +86,7 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
     return text;
 }
 
-void report_refuted_steps(const kv::Explanation& explanation) {
+void report_refuted_steps(const explain::Explanation& explanation) {
     for (const std::string& wrong : explanation.refuted)
         print_err(
             "This is a bug in Whitewater, please report it. The explanation leaves out a step "
@@ -94,7 +94,7 @@ void report_refuted_steps(const kv::Explanation& explanation) {
             wrong);
 }
 
-void report_refuted_steps(const kv::Explanation& explanation, std::string_view file) {
+void report_refuted_steps(const explain::Explanation& explanation, std::string_view file) {
     for (const std::string& wrong : explanation.refuted)
         print_err(
             "{}: the trace contradicts itself, so it was edited or corrupted after it was "

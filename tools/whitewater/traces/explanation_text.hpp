@@ -16,17 +16,17 @@ std::string_view title_of_explanation(bool failed);
 std::size_t explanation_width();
 
 // Returns the cause and its events under their heading, without the loss.
-std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace);
+std::string cause_lines(const explain::Explanation& explanation, const sim::Trace& trace);
 
 // Returns the title and numbered steps, each with its time and event, and the servers' states at
 // the cause. Control characters are escaped, because keys and values can contain anything. Returns
 // an empty string if the explanation has no steps.
-std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
+std::string to_text(const explain::Explanation& explanation, const sim::Trace& trace,
                     std::string_view title);
 
 // Reports on standard error each step that was left out because the trace contradicts it. For a run
 // that just happened, that is a bug in Whitewater. A trace read from `file` was probably changed.
-void report_refuted_steps(const kv::Explanation& explanation);
-void report_refuted_steps(const kv::Explanation& explanation, std::string_view file);
+void report_refuted_steps(const explain::Explanation& explanation);
+void report_refuted_steps(const explain::Explanation& explanation, std::string_view file);
 
 }  // namespace whitewater::tools

@@ -33,7 +33,7 @@ bool may_lose_messages(const FaultRow& row) {
 }
 
 // Returns the style that makes faults, leaders, and violations stand out.
-Style style_of(const Record& record, const scenarios::EventFormatter& formatter) {
+Style style_of(const Record& record, const explain::EventFormatter& formatter) {
     const auto kind = static_cast<kv::TraceKind>(record.kind);
     if (kind == kv::TraceKind::violation) return Style::bad;
     if (kind == kv::TraceKind::step) return Style::command;
@@ -42,8 +42,8 @@ Style style_of(const Record& record, const scenarios::EventFormatter& formatter)
           sim::Kind::sync_failed, sim::Kind::disk_lost, sim::Kind::file_error, sim::Kind::file_lost,
           sim::Kind::file_damaged})
         if (record.kind == fault) return Style::warning;
-    return formatter.importance(record) == scenarios::Importance::milestone ? Style::strong
-                                                                            : Style::plain;
+    return formatter.importance(record) == explain::Importance::milestone ? Style::strong
+                                                                          : Style::plain;
 }
 
 scenarios::EventFilter with_remarks(scenarios::EventFilter filter) {
@@ -91,7 +91,7 @@ class EventPrinter {
     // Writes the short answer to --why: one row for each reason, beside the roles and terms that
     // the nodes had at its event.
     // REQUIRES: `options_.why` is set, and the reasons are sorted by their events.
-    void write(const scenarios::Reasons& reasons) {
+    void write(const explain::Reasons& reasons) {
         head(fmt::format("why event {}", *options_.why));
         std::size_t next_fact = follow_facts(0, 0);
         auto reason = reasons.lines.begin();
@@ -218,7 +218,7 @@ class EventPrinter {
     // --why from there.
     void changes(std::size_t first, std::size_t end) {
         for (std::size_t i = first; i < end; ++i) {
-            scenarios::FactWords words = formatter_.describe(trace_.facts[i]);
+            explain::FactWords words = formatter_.describe(trace_.facts[i]);
             if (const auto set = set_before_.find(i); set != set_before_.end())
                 words.before += fmt::format(" (since event {})", set->second);
             below_event(fmt::format("{}: {} -> {}", words.field, words.before, words.after));
@@ -244,7 +244,7 @@ class EventPrinter {
 
     const Trace& trace_;
     const ShowOptions& options_;
-    scenarios::EventFormatter formatter_;
+    explain::EventFormatter formatter_;
     std::vector<bool> selected_;
     Columns columns_;
     std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
@@ -265,7 +265,7 @@ void write_events(const Trace& trace, const ShowOptions& options, const sim::Tex
 }
 
 void write_reasons(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
-    EventPrinter(trace, options, out).write(scenarios::reasons_for(trace, options.why.value()));
+    EventPrinter(trace, options, out).write(explain::reasons_for(trace, options.why.value()));
 }
 
 }  // namespace whitewater::tools

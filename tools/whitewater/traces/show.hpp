@@ -86,7 +86,7 @@ class Columns {
         if (field == "term") node.term = {fact.after};
         if (field == "up") node.running = fact.after == 0 ? Running::down : Running::up;
         if (field != "role") return;
-        node.role = glyph_of(scenarios::word_in(names_.values_of_field(fact.field), fact.after));
+        node.role = glyph_of(explain::word_in(names_.values_of_field(fact.field), fact.after));
         if (node.running == Running::not_yet) node.running = Running::up;
     }
 

@@ -50,9 +50,9 @@ void expect_named(const sim::Schema::KindRow& row, std::size_t label) {
     recorder.attach(&collector);
     recorder.record({.kind = row.kind, .label = static_cast<std::uint8_t>(label)});
     recorder.trim(trace.schema, {"fault", "request", "check"});
-    const scenarios::EventFormatter formatter(trace);
+    const explain::EventFormatter formatter(trace);
     EXPECT_EQ(formatter.kind_of(trace.records[0]), row.name);
-    const auto word = scenarios::word_in(formatter.names().of(row.kind).label.words, label);
+    const auto word = explain::word_in(formatter.names().of(row.kind).label.words, label);
     EXPECT_TRUE(row.label.empty() || !word.empty()) << row.name << " " << label;
 }
 
@@ -62,7 +62,7 @@ TEST(EventNames, EveryKindIsInTheSchema) {
     for (std::size_t kind = 1; kind < count_up_to(kv::TraceKind::forced); ++kind) {
         if (kind == count_up_to(sim::Kind::file_damaged))
             kind = static_cast<std::size_t>(sim::Kind::first_program_kind);
-        EXPECT_NE(scenarios::phrase_for(names.kinds().word(kind)), nullptr) << kind;
+        EXPECT_NE(explain::phrase_for(names.kinds().word(kind)), nullptr) << kind;
     }
 }
 

@@ -7,7 +7,7 @@
 namespace whitewater::scenarios::event_sentences_test {
 namespace {
 
-constexpr auto wording = scenarios::EventFormatter::Wording::sentences;
+constexpr auto wording = explain::EventFormatter::Wording::sentences;
 
 // n1 leads term 1, and its entry 3 never leaves it.
 constexpr const char* lost_entry = R"(nodes 3
@@ -22,7 +22,7 @@ heal
 await converged within 5s
 )";
 
-std::string sentences_of(const scenarios::EventFormatter& formatter, const sim::Trace& trace) {
+std::string sentences_of(const explain::EventFormatter& formatter, const sim::Trace& trace) {
     std::string lines;
     for (const sim::Record& event : trace.records) lines += formatter.describe(event) + "\n";
     return lines;
@@ -30,8 +30,7 @@ std::string sentences_of(const scenarios::EventFormatter& formatter, const sim::
 
 TEST(EventSentences, SayWhatAnEntryOrAWriteHolds) {
     const TracedRun run(lost_entry);
-    const std::string lines =
-        sentences_of(scenarios::EventFormatter(run.trace, wording), run.trace);
+    const std::string lines = sentences_of(explain::EventFormatter(run.trace, wording), run.trace);
     for (const char* sentence :
          {"n1, as leader, appends put x 2 to its log as entry 3\n",
           "n1 has persisted term 1, vote for n1, log up to 3\n",
@@ -46,13 +45,13 @@ TEST(EventSentences, AreTheSameIfTheTraceIsReadInParts) {
     const Bytes bytes = sim::to_binary(run.trace, 7);
     const auto parts = sim::parts_of_binary(bytes, "x.trace");
     ASSERT_TRUE(parts->read_next());
-    scenarios::EventFormatter in_parts(parts->so_far().trace, wording);
+    explain::EventFormatter in_parts(parts->so_far().trace, wording);
     while (!parts->is_done()) {
         ASSERT_TRUE(parts->read_next());
         in_parts.follow_next_part();
     }
     EXPECT_EQ(sentences_of(in_parts, run.trace),
-              sentences_of(scenarios::EventFormatter(run.trace, wording), run.trace));
+              sentences_of(explain::EventFormatter(run.trace, wording), run.trace));
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ sim::Trace trace_of(std::size_t events) {
 }
 
 TEST(ExplanationText, NumbersTheStepsWithTheirTimesAndEvents) {
-    const kv::Explanation explanation{{{"n1 crashed.", {2}}, {"n2 led.", {3, 1}}}, {}};
+    const explain::Explanation explanation{{{"n1 crashed.", {2}}, {"n2 led.", {3, 1}}}, {}};
     EXPECT_EQ(to_text(explanation, trace_of(3), "title"),
               "title\n"
               "   1  at 0.003s, event 2\n"
@@ -146,7 +146,7 @@ Explained explanation_of(const std::string& bug) {
         EXPECT_TRUE(judged.value().explanation.refuted.empty()) << bug;
         const sim::Names names(trace.schema);
         Explained explained;
-        for (const kv::Sentence& each : judged.value().explanation.sentences) {
+        for (const explain::Sentence& each : judged.value().explanation.sentences) {
             const sim::Record& event = trace.records[each.events.front() - 1];
             explained.kinds.emplace_back(
                 names.kinds().word(static_cast<std::uint64_t>(event.kind)));

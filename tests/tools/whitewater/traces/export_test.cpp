@@ -134,7 +134,7 @@ struct Diagram {
 };
 
 Diagram diagram_of(const Trace& trace, const scenarios::EventFilter& filter = {},
-                   const scenarios::MermaidSize& size = {}) {
+                   const explain::MermaidSize& size = {}) {
     std::string text;
     Diagram diagram;
     diagram.left_out = scenarios::write_mermaid(trace, filter, size,
@@ -174,7 +174,7 @@ TEST(Mermaid, DrawsMessagesNotesAndLosses) {
 }
 
 TEST(Mermaid, EndsWithANoteIfEventsAreLeftOut) {
-    scenarios::MermaidSize size;
+    explain::MermaidSize size;
     size.most_lines = 10;
     scenarios::EventFilter filter;
     filter.from = Time{1};
@@ -195,7 +195,7 @@ TEST(Mermaid, EndsWithANoteIfEventsAreLeftOut) {
 TEST(Mermaid, ShowsTheEventsBeforeTheFailureIfNothingIsSelected) {
     Trace trace = trace_of_run(lossy_run, 3);
     const Diagram all = diagram_of(trace);
-    scenarios::MermaidSize size;
+    explain::MermaidSize size;
     size.most_lines = 10;
     const Diagram last = diagram_of(trace, {}, size);
     expect_drawable(last);

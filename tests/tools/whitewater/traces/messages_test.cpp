@@ -70,7 +70,7 @@ TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
     sim::DetailList details;
     details.add(prev_index, 5).add(prev_term, 2).add(last_term, 0).add(commit, 4);
     const sim::Schema schema = kv::trace_schema();
-    EXPECT_EQ(scenarios::message_words({}, details.view(), sim::Names(schema)),
+    EXPECT_EQ(explain::message_words({}, details.view(), sim::Names(schema)),
               " after entry 5 (term 2), commit 4");
 }
 
@@ -81,7 +81,7 @@ std::string rejection(std::uint64_t index, std::uint64_t prev_index, std::uint64
     if (prev_index != 0) details.add(kv::TraceDetail::next_index, prev_index);
     if (prev_term != 0) details.add(kv::TraceDetail::conflict_term, prev_term);
     const sim::Schema schema = kv::trace_schema();
-    return scenarios::message_words({.a = index}, details.view(), sim::Names(schema));
+    return explain::message_words({.a = index}, details.view(), sim::Names(schema));
 }
 
 TEST(MessageWords, ClaimOnlyWhatALibrarysRejectionSays) {

@@ -126,9 +126,9 @@ TEST(Show, HasAPhraseForEveryKindOfTheSchema) {
     for (const sim::Schema::KindRow& row : kv::trace_schema().kinds) {
         std::string name = row.name;
         std::ranges::replace(name, ' ', '_');
-        EXPECT_NE(scenarios::phrase_for(name), nullptr) << name;
+        EXPECT_NE(explain::phrase_for(name), nullptr) << name;
     }
-    EXPECT_EQ(scenarios::phrase_for("lease granted"), nullptr);
+    EXPECT_EQ(explain::phrase_for("lease granted"), nullptr);
 }
 
 TEST(Show, DescribesUnknownKindsWithTheNamesOfTheSchema) {

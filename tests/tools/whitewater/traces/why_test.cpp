@@ -16,8 +16,8 @@ class Answer {
   public:
     Answer(const std::string& steps, const std::string& words_of_event) {
         const scenarios::TracedRun run("nodes 3\nliveness off\nelect n1\nwait 100ms\n" + steps);
-        const scenarios::EventFormatter formatter(run.trace,
-                                                  scenarios::EventFormatter::Wording::sentences);
+        const explain::EventFormatter formatter(run.trace,
+                                                explain::EventFormatter::Wording::sentences);
         ShowOptions options;
         for (const sim::Record& event : run.trace.records)
             if (formatter.describe(event).contains(words_of_event)) options.why = event.seq;
@@ -105,9 +105,8 @@ TEST(Why, EachEventOfAChaoticRunHasAShortAnswerThatEndsWithIt) {
         "nodes 3\nchaos for 1s\n    crash 1 nodes every 20ms for 100ms\n"
         "    partition any every 30ms for 20ms\nc1 put x 1\nwait 1s\n");
     for (const sim::Record& event : run.trace.records) {
-        const std::vector<scenarios::Reason> lines =
-            scenarios::reasons_for(run.trace, event.seq).lines;
-        EXPECT_LE(lines.size(), scenarios::most_reasons);
+        const std::vector<explain::Reason> lines = explain::reasons_for(run.trace, event.seq).lines;
+        EXPECT_LE(lines.size(), explain::most_reasons);
         EXPECT_EQ(lines.back().event, event.seq);
     }
 }

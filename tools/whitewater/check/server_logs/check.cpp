@@ -3,11 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 #include "tools/analysis/server_logs/judge.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -93,7 +93,7 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
     // people see, because the other one, such as --field group=NAME, splits the logs.
     for (const IgnoredInLogs& doubt : doubts_of(logs, judged)) {
         const std::string what = place_of(doubt, logs) + " has " + printable(doubt.what);
-        const std::string name = printable(scenarios::shell_word(doubt.name));
+        const std::string name = printable(shell_word(doubt.name));
         if (judged.findings.is_empty())
             print_out("  {}; if it doesn't matter, add --ignore {}\n", what, name);
         else

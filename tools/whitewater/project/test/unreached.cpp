@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "scenarios/campaign/versions/project_copy.hpp"
-#include "scenarios/explain/events/words.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 #include "tools/whitewater/project/test/changed_code.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -83,7 +83,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     const fs::path builder = installed_folder("guests") / "coverage/builder";
     const std::string script =
         fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
-                    scenarios::single_quoted(project.build.text));
+                    single_quoted(project.build.text));
     const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
                                                     ProjectCopy::Purpose::coverage);
     if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test

@@ -7,7 +7,7 @@
 
 #include "sim/base/time.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater {
 
 // Returns the word, quoted if a shell would change or split it.
 std::string shell_word(const std::string& word);
@@ -33,4 +33,4 @@ std::string wrapped(std::string_view text, std::size_t width, std::size_t indent
 // Returns a shrunk scenario without its first comment, which states the finding.
 std::string without_first_comment(std::string_view scenario);
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater

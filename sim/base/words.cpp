@@ -1,5 +1,5 @@
 // Quotes, cuts, and formats words.
-#include "scenarios/explain/events/words.hpp"
+#include "sim/base/words.hpp"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 
 #include "sim/base/text.hpp"
 
-namespace whitewater::scenarios {
+namespace whitewater {
 
 namespace {
 
@@ -84,4 +84,4 @@ std::string without_first_comment(std::string_view scenario) {
     return std::string(scenario);
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater
