@@ -55,9 +55,9 @@ std::string difference_of_hashes(const sim::Record& wrong, const sim::Trace& tra
 const sim::TraceFinding* divergence_at(sim::Seq event, const sim::Trace& trace) {
     if (event == 0) return nullptr;
     for (const sim::TraceFinding& finding : trace.findings) {
-        const bool is_divergence = finding.id == "state_machine_safety.different_states" ||
-                                   finding.id == "state_machine_safety.snapshot_differs" ||
-                                   finding.id == "agreed_observations.differs";
+        const FindingKind kind = finding_kind(finding);
+        const bool is_divergence =
+            kind.is(Variant::different_states) || kind.is(Variant::different_observations);
         if (is_divergence && finding.event == event) return &finding;
     }
     return nullptr;

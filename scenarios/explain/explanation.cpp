@@ -30,7 +30,8 @@ namespace {
 std::optional<Sentence> start_in_other_version(const sim::Trace& trace) {
     if (trace.findings.empty() || trace.findings.front().servers.empty()) return std::nullopt;
     const sim::TraceFinding& finding = trace.findings.front();
-    if (finding.name != "storage" && finding.name != "downgrade" && finding.name != "failure")
+    const FindingKind kind = finding_kind(finding);
+    if (!kind.is(Family::storage) && !kind.is(Family::downgrade) && !kind.is(Family::failure))
         return std::nullopt;
     const NodeId server = finding.servers.front();
     std::string_view previous;
@@ -194,10 +195,9 @@ Explanation with_evidence(Explanation explanation, const sim::Trace& trace) {
 // explains a later decision only if that is made by one of its two servers.
 decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
                                              const Explanation& told) {
-    const sim::TraceFinding* finding = run.index().finding();
-    if (finding == nullptr) return {};
+    if (run.index().finding() == nullptr) return {};
     if (decisions::WrongDecision reason = missed_answer(run)) return reason;
-    const bool is_stall = finding->name == "recovery";
+    const bool is_stall = run.index().kind_of_finding().is(Family::recovery);
     decisions::WrongDecision last;
     if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
     if (told.check == name_of(raft::Check::state_machine_safety))
@@ -311,7 +311,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
 // n2 sends its vote before that is durable, which `--known` excuses. n1 then wins with that vote,
 // and can't know that anything is wrong with it.
 bool is_fault_of_voters(const raft::Violation& violation, const TraceIndex& index) {
-    return violation.id == "quorum_recount.votes" && violation.involved.size() > 1 &&
+    return finding_kind(violation.id).is(Variant::too_few_votes) && violation.involved.size() > 1 &&
            index.is_election(violation.event);
 }
 
@@ -325,7 +325,7 @@ void withdraw_blame(Explanation& explanation) {
 // arrives, or a write ends. In a stall, the mistake is always what doesn't follow the event. And a
 // server has taken up a wrong configuration, or kept one, before the check sees it in use.
 bool shows_omission(const Explanation& explanation, const TraceIndex& index) {
-    const bool is_stall = index.finding() != nullptr && index.finding()->name == "recovery";
+    const bool is_stall = index.kind_of_finding().is(Family::recovery);
     const bool is_passive =
         of_kind(sim::Kind::deliver, TraceKind::persisted)(index.event(explanation.cause));
     return is_passive || is_stall ||
@@ -350,7 +350,7 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     TraceIndex index(trace);
     if (needs_own_state_story(trace, detected))
         return with_files(own_state_story(index, detected), trace);
-    if (index.finding() != nullptr && index.finding()->name == "storage")
+    if (index.kind_of_finding().is(Family::storage))
         return with_files(around_failed_store(index, trace), trace);
     const raft::Findings violations = related_violations(detected.findings, trace);
     std::vector<Step> steps = ExplanationBuilder(index, {violations, detected.history}).build();

@@ -177,8 +177,7 @@ class FileHistory {
     // lost a write to `log` that it hadn't yet reported as saved. That explains nothing if it saved
     // the term without touching `log`.
     bool is_unrelated_to_term(const Record& loss) const {
-        const std::string& id = trace_.findings.front().id;
-        return (id == "storage.lost_term" || id == "storage.lost_vote") &&
+        return finding_kind(trace_.findings.front()).is(Variant::lost_term_or_vote) &&
                loss.a > last_save_event_ &&
                FileChange::Kind{loss.label} == FileChange::Kind::write && !term_paths_.empty() &&
                !term_paths_.contains(trace_.text_of(loss.seq));
@@ -386,12 +385,11 @@ class FileHistory {
 FileStory file_story(const sim::Trace& trace) {
     if (trace.findings.empty()) return {};
     const sim::TraceFinding& finding = trace.findings.front();
-    const auto is_among = [&](std::initializer_list<std::string_view> names) {
-        return std::ranges::contains(names, finding.name);
-    };
-    if (!is_among({"storage", "durable_state_recovered", "monotonic_term", "persisted_before_sent",
-                   "exit", "crash", "assertion", "failure", "exception", "hang", "start"}))
-        return {};
+    const FindingKind kind = finding_kind(finding);
+    const bool is_about_saved_state = kind.is(raft::Check::durable_state_recovered) ||
+                                      kind.is(raft::Check::monotonic_term) ||
+                                      kind.is(raft::Check::persisted_before_sent);
+    if (!is_about_saved_state && !kind.has(Trait::may_be_in_files)) return {};
     std::span<const Record> events(trace.records);
     if (finding.event != 0 && finding.event < events.size())
         events = events.first(static_cast<std::size_t>(finding.event));
@@ -402,7 +400,7 @@ FileStory file_story(const sim::Trace& trace) {
     if (events.empty()) return {};
     const FileHistory history(trace, events,
                               finding.servers.empty() ? events.back().node : finding.servers[0]);
-    return finding.name == "storage" || history.is_recovering() ? history.story() : FileStory{};
+    return kind.is(Family::storage) || history.is_recovering() ? history.story() : FileStory{};
 }
 
 // Turns the rows and losses of a server's file story into sentences of an explanation. Rows with

@@ -95,9 +95,7 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
 
 bool has_stopped_unexplained(const Explanation& explanation, const sim::Trace& trace) {
     if (!explanation.gist.empty() || trace.findings.empty()) return false;
-    const std::set<std::string_view> endings{"exit",      "crash", "failure", "exception",
-                                             "assertion", "hang",  "adapter"};
-    return endings.contains(trace.findings.front().name);
+    return finding_kind(trace.findings.front()).has(Trait::ends_program);
 }
 
 sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index) {

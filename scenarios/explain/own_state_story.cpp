@@ -196,7 +196,8 @@ Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violat
     Sentence failure{violation.sentence, {violation.event}, {}, {}, violation.property};
     for (const Seq seq : violation.events)
         if (seq != 0 && seq != violation.event) failure.events.push_back(seq);
-    if (!trace.is(violation.event, TraceKind::observed) || violation.id.ends_with(".differs"))
+    if (!trace.is(violation.event, TraceKind::observed) ||
+        finding_kind(violation.id).is(Variant::different_observations))
         return failure;
     // An observation's text begins with the name of its sequence.
     const auto sequence = [&](Seq seq) {

@@ -28,12 +28,13 @@ enum class HarmRank : std::uint8_t { no_harm, stop, broken_property, wrong_answe
 
 HarmRank harm_rank_of(const Finding& finding) {
     if (finding.gravity != raft::Gravity::harm) return HarmRank::no_harm;
-    const std::optional<raft::Check> check = raft::check_named(finding.name);
+    const std::optional<raft::Check> check = finding.kind.check;
     if (check == raft::Check::durability && finding.subcase != Subcase::logged_read)
         return HarmRank::lost_write;
     if (check == raft::Check::linearizability) return HarmRank::wrong_answer;
     if (check) return HarmRank::broken_property;
-    const bool has_stopped = finding.verdict == Verdict::safety || finding.name == "recovery";
+    const bool has_stopped =
+        finding.verdict == Verdict::safety || finding.kind.is(Family::recovery);
     return has_stopped ? HarmRank::stop : HarmRank::no_harm;
 }
 
@@ -60,8 +61,7 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
     // three terms later only makes a long story.
     sim::Seq last_event = ~sim::Seq{0};
     for (const ExcusedFinding& excused : result.excused)
-        if (excused.word == word &&
-            raft::check_named(excused.finding.name) == raft::Check::leader_completeness)
+        if (excused.word == word && excused.finding.kind.is(raft::Check::leader_completeness))
             last_event = std::min(last_event, excused.finding.event);
     // Ignore harm that comes after the harm of another bug. It proves nothing about this rule, and
     // the report would describe the other bug.
@@ -317,14 +317,14 @@ std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor
 }  // namespace
 
 bool may_lead_to_harm(std::string_view id) {
-    const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
+    const std::optional<raft::Check> check = finding_kind(id).check;
     // The harm of a raised term is a needless election, and the finding already names its victim.
     return check && raft::check_row(*check).gravity == raft::Gravity::hazard &&
            *check != raft::Check::pre_vote_first;
 }
 
 std::string known_entry_for(const Finding& finding) {
-    return finding.gravity == raft::Gravity::advice ? finding.name : finding.id;
+    return finding.gravity == raft::Gravity::advice ? finding.name() : finding.id;
 }
 
 HarmSearchResult search_harm(const HarmSearchInput& input, Executor& executor) {

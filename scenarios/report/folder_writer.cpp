@@ -23,7 +23,7 @@ namespace {
 
 bool begins_with_violation_of(const explain::Explanation& story, const Finding& finding) {
     for (const explain::Sentence& sentence : story.sentences)
-        if (!sentence.check.empty()) return sentence.check == finding.name;
+        if (!sentence.check.empty()) return sentence.check == finding.name();
     return false;
 }
 

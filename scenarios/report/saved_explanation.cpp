@@ -42,8 +42,7 @@ SavedExplanation explanation_in(const FailureFolder& folder) {
     const std::vector<Finding>& violations = judged->findings;
     const bool has_harm = !violations.empty() && violations.front().verdict == Verdict::safety &&
                           violations.front().gravity == raft::Gravity::harm;
-    if (has_harm && findings.size() == 1 && !raft::check_named(findings.front().name))
-        findings = violations;
+    if (has_harm && findings.size() == 1 && !findings.front().kind.check) findings = violations;
     if (!findings.empty()) saved.opening = short_explanation(findings, *trace, saved.story);
     return saved;
 }

@@ -69,7 +69,7 @@ Json verdict_json(const Scenario& scenario, const RunResult& result, const Failu
     if (!origin.source.is_empty()) json["raft_source"] = source_json(origin.source, folder);
     if (!origin.test_command.empty()) json["test_command"] = origin.test_command;
     for (const Finding& finding : result.findings)
-        if (!finding.exit_path.empty()) json["exit_path"] = finding.exit_path;
+        if (!finding.crash.exit_path.empty()) json["exit_path"] = finding.crash.exit_path;
     if (origin.defaults.empty()) return json;
     json["raft_defaults"] = json["raft_options"] = origin.defaults;
     json["raft_options"].update(scenario.setup.options);
@@ -83,8 +83,8 @@ Finding finding_in(const Json& json) {
     finding.verdict = *verdict;
     json.at(json.contains("id") ? "id" : "signature").get_to(finding.id);  // format 1 has no IDs
     json.at("sentence").get_to(finding.sentence);
-    finding.signature = json.value("signature", finding.id);
-    finding.name = json.value("name", "");
+    finding.aliases = {json.value("name", ""), json.value("signature", finding.id)};
+    finding.kind = finding_kind(finding.id, finding.aliases.name);
     finding.at = Time{json.value("at_us", std::int64_t{0})};
     finding.event = count_in(json.value("event", Json(0U)));
     finding.where.line = json.value("line", 0);
@@ -97,7 +97,7 @@ Finding finding_in(const Json& json) {
 SavedVerdict saved_verdict_in(const Json& json) {
     SavedVerdict saved;
     saved.finding = finding_in(json.at("findings").at(0));
-    saved.finding.exit_path = json.value("exit_path", "");
+    saved.finding.crash.exit_path = json.value("exit_path", "");
     saved.symptom = json.value("symptom", "");
     saved.raft = json.value("raft", "");
     if (json.contains("raft_source")) read_source(json["raft_source"], saved);

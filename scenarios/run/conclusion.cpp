@@ -38,7 +38,7 @@ void RunLoop::add_limit_exceeded(Time limit) {
 void RunLoop::add_failed_step(const Finding& finding) {
     // A shutdown needs no leader, so a cluster that can't elect one doesn't explain it.
     const bool has_waited = finding.verdict == Verdict::liveness || steps_.has_missed_answer();
-    const bool needs_leader = has_waited && finding.name != "stop";
+    const bool needs_leader = has_waited && !finding.kind.is(Family::stop);
     add_of_step(finding, needs_leader ? facts_of_stall(cluster_) : raft::Facts{});
 }
 

@@ -46,7 +46,7 @@ RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options)
 }
 
 bool starts_with_audit_finding(const RunResult& result) {
-    return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
+    return !result.findings.empty() && result.findings.front().kind.is(Family::audit);
 }
 
 namespace {
@@ -66,7 +66,7 @@ void write_header(const Scenario& scenario, const RunOptions& options, sim::Trac
 // Returns true if the first finding is a safety violation from a regular checker. Only that may
 // outrank a failed self-check of our Raft, because another verdict would change the exit code.
 bool starts_with_real_check(const RunResult& result) {
-    return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
+    return result.verdict == Verdict::safety && result.findings.front().kind.check;
 }
 
 // If the audit fails first, this repeats the run without it, which changes no event. A safety

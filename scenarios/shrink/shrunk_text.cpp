@@ -34,7 +34,7 @@ std::string comment(std::string_view text) {
 std::string to_text(const Shrunk& shrunk) {
     const Finding& finding = shrunk.finding;
     return comment(fmt::format(
-               "{}: {}: {}", name_of(finding.verdict), finding.name,
+               "{}: {}: {}", name_of(finding.verdict), finding.name(),
                printable(finding.summary.empty() ? finding.sentence : finding.summary))) +
            "\n" +
            print(shrunk.is_verbatim ? shrunk.scenario : scenario_of(draft_of(shrunk.scenario)));

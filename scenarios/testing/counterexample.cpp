@@ -100,8 +100,8 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
     origin.test_command = test.command;
     // The command line has no Raft, state machine, or property that is linked into the test.
     const bool lacks_raft = !origin.raft.empty() && origin.source.is_empty();
-    origin.needs_test =
-        lacks_raft || run.application || result.findings.front().id == scenarios::failed_property;
+    origin.needs_test = lacks_raft || run.application ||
+                        result.findings.front().kind.is(scenarios::Variant::failed_property);
     return origin;
 }
 
@@ -109,7 +109,7 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
 scenarios::ShortExplanation opening_of(const scenarios::Finding& finding,
                                        const scenarios::FailureFolder* folder) {
     // We can't know which events a user's property depends on, so any cause would be a guess.
-    if (finding.id == scenarios::failed_property)
+    if (finding.kind.is(scenarios::Variant::failed_property))
         return {.losses = {"The property doesn't hold: " + finding.sentence}};
     const auto opening = folder == nullptr ? std::nullopt : explanation_in(*folder).opening;
     return opening ? *opening : scenarios::short_explanation({finding}, {}, {});
@@ -130,7 +130,7 @@ std::string finding_text(const Scenario& scenario, const RunResult& result) {
     const scenarios::Finding& finding = result.findings.front();
     std::string text =
         fmt::format("{} fails with seed {}: {}: {}: {}\n", scenario.source.file, result.seed,
-                    name_of(result.verdict), finding.name, finding.sentence);
+                    name_of(result.verdict), finding.name(), finding.sentence);
     if (!gravity_of(finding).empty()) text += fmt::format("  severity: {}\n", gravity_of(finding));
     return text + fmt::format("  id: {}\n", finding.id);
 }

@@ -31,7 +31,7 @@ std::optional<scenarios::Abort> CrashForesight::foresee(const scenarios::Scenari
     if (deaths_.contains(text)) return deaths_.at(text);
     if (false_hang_) return false_hang_;
     std::optional<scenarios::Abort> death = death_in(scenario, options);
-    if (death && death->finding.name == "hang" && !hung_at_)
+    if (death && death->finding.kind.is(scenarios::Family::hang) && !hung_at_)
         return false_hang_ = scenarios::Abort{0, death->finding};
     if (death) deaths_.emplace(text, *death);
     return death;

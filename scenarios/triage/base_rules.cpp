@@ -87,9 +87,7 @@ RunOfChange run_of_change(const FinishedRun& finished) {
 // the checker gives up on both versions' histories, either may have a stale read. But a storm, a
 // flood, and an endless loop are what a Raft does, so the base can show that they are old.
 bool can_be_old(const FailedRun& failed) {
-    const std::string_view check = raft::check_in(failed.finding.id);
-    if (failed.finding.verdict == Verdict::undecided && check != "storm" && check != "flood" &&
-        check != "time")
+    if (failed.finding.verdict == Verdict::undecided && !failed.finding.kind.is(Family::runaway))
         return false;
     return !failed.is_kept && is_comparable(failed.finding.verdict);
 }

@@ -45,10 +45,7 @@ std::uint64_t cost_limit_for(const Suspect& suspect, const RunResult& base_run) 
 
 // Returns as much of the suspect's finding as outcome_of() needs.
 Finding finding_of_suspect(const Suspect& suspect) {
-    Finding finding;
-    finding.id = suspect.id;
-    finding.at = suspect.time;
-    return finding;
+    return {.kind = finding_kind(suspect.id), .id = suspect.id, .at = suspect.time};
 }
 
 }  // namespace

@@ -10,8 +10,7 @@ namespace whitewater::scenarios {
 namespace {
 
 bool is_id_of_crash(const std::string& id) {
-    const std::string_view check = raft::check_in(id);
-    return check == "assertion" || check == "crash" || check == "exit" || check == "failure";
+    return finding_kind(id).has(Trait::named_by_place);
 }
 
 // Returns "append" for "exit.panic_no_entry_in_append_5c0e1f7a", or else an empty string.
@@ -38,7 +37,7 @@ bool has_reached_event_limit(const RunResult& run) {
 }
 
 bool is_stall(const std::string& id) {
-    return raft::check_in(id) == "recovery" || id == too_many_events;
+    return finding_kind(id).is(Family::recovery) || id == too_many_events;
 }
 
 const Finding* match_in(const RunResult& run, const std::string& id) {

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
@@ -19,19 +18,16 @@ namespace {
 // Returns false if a run goes on after the finding, or was over before it. A failed recovery
 // ends it, because the final comparisons need a cluster that has recovered.
 bool ends_the_run(const Finding& finding) {
-    constexpr std::array<std::string_view, 7> judged_at_the_end = {
-        "vacuity_check",  "unobserved_violation", "determinism", "budget",
-        "unused_feature", "missing_field",        "calm"};
-    const std::string_view check = raft::check_in(finding.id);
-    return !raft::check_named(check) && !finding.facts.has(raft::FindingFact::quality) &&
-           !std::ranges::contains(judged_at_the_end, check);
+    return !finding.kind.has(Trait::judged_at_end) &&
+           !finding.facts.has(raft::FindingFact::quality);
 }
 
 std::set<std::string> known_entries_for(const Finding& finding,
                                         const std::set<std::string>& known) {
-    std::set<std::string> words = raft::excuses_for(finding.id, finding.signature, known);
+    std::set<std::string> words = raft::excuses_for(finding.id, finding.aliases.signature, known);
     for (const std::string& word : known)
-        if (word == finding.name || finding.was_called(word)) words.insert(word);
+        if (word == finding.name() || std::ranges::contains(finding.aliases.former_ids, word))
+            words.insert(word);
     return words;
 }
 
@@ -40,7 +36,7 @@ std::set<std::string> known_entries_for(const Finding& finding,
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
     for (const ExcusedFinding& excused : result.excused) {
         const bool is_about_answers = excused.finding.verdict == Verdict::not_linearizable ||
-                                      excused.finding.name == name_of(raft::Check::exactly_once);
+                                      excused.finding.kind.is(raft::Check::exactly_once);
         if (is_about_answers && excused.finding.event <= step.event) return excused.word;
     }
     return {};
@@ -49,8 +45,8 @@ std::string wrong_answer_before(const Finding& step, const RunResult& result) {
 // n2 restarts without entry 7, which its store had promised. If n2 had acknowledged that entry, a
 // checker objects at the same moment. That is one bug, and the store's finding names it.
 bool duplicates_store_finding(const Finding& violation, const Finding& store_finding) {
-    return store_finding.name == "storage" && violation.at == store_finding.at &&
-           violation.servers == store_finding.servers && raft::check_named(violation.name);
+    return store_finding.kind.is(Family::storage) && violation.at == store_finding.at &&
+           violation.servers == store_finding.servers && violation.kind.check;
 }
 
 // Returns the --known entry for the bug from which the finding follows, or "". It skips safety
@@ -58,7 +54,7 @@ bool duplicates_store_finding(const Finding& violation, const Finding& store_fin
 std::string known_cause_of(const Finding& finding, const RunResult& result,
                            const raft::Findings& violations, const KnownCauseLookup& cause_of) {
     const Verdict verdict = finding.verdict;
-    if (verdict == Verdict::not_linearizable || finding.name == "unobserved_violation") {
+    if (verdict == Verdict::not_linearizable || finding.kind.is(Family::unobserved_violation)) {
         // Any known violation up to the last of the conflicting answers may have caused them.
         sim::Seq last = finding.event;
         for (const sim::Seq answer : finding.events) last = std::max(last, answer);
@@ -66,12 +62,12 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
     }
     for (const ExcusedFinding& excused : result.excused)
         if (duplicates_store_finding(finding, excused.finding)) return excused.word;
-    if (raft::check_named(finding.name)) return {};
+    if (finding.kind.check) return {};
     // If the recovery failed in a known way, a timeout of an earlier step was the same stall. The
     // liveness phase runs after a failed step only if that step timed out.
     if (verdict == Verdict::liveness || verdict == Verdict::expectation)
         for (const ExcusedFinding& excused : result.excused)
-            if (excused.finding.name == "recovery") return excused.word;
+            if (excused.finding.kind.is(Family::recovery)) return excused.word;
     if (verdict == Verdict::expectation) {
         const std::string word = wrong_answer_before(finding, result);
         return word.empty() ? cause_of(raft::Symptom::unexpected_state) : word;
@@ -85,7 +81,7 @@ void excuse_named(RunResult& result, const std::set<std::string>& known,
                   std::vector<Finding>& findings) {
     std::erase_if(findings, [&](const Finding& finding) {
         std::set<std::string> words = known_entries_for(finding, known);
-        if (words.empty() || finding.id == ended_by_known) return false;
+        if (words.empty() || finding.kind.is(Family::ended_by_known)) return false;
         result.excused.push_back({finding, *words.begin()});
         result.known.merge(words);
         return true;
@@ -115,11 +111,11 @@ void list_known(RunResult& result) {
 // earlier gets the verdict "not linearizable", too. A store's finding goes before a violation that
 // only duplicates it, because it names the cause.
 void put_in_order(std::vector<Finding>& findings) {
-    std::ranges::stable_sort(
-        findings, {}, [](const Finding& finding) { return raft::precedence_of(finding.name); });
+    std::ranges::stable_sort(findings, {},
+                             [](const Finding& finding) { return finding.kind.precedence(); });
     // The sort has put the early warnings last, so all findings from here on are such warnings.
     const auto first_warning = std::ranges::find_if(
-        findings, [](const Finding& finding) { return raft::is_early_warning(finding.name); });
+        findings, [](const Finding& finding) { return finding.kind.is_early_warning(); });
     const bool has_wrong_answer = std::any_of(
         findings.begin(), first_warning,
         [](const Finding& finding) { return finding.verdict == Verdict::not_linearizable; });
@@ -184,8 +180,9 @@ void Judge::admit(Finding finding, RunResult& result) const {
             finding.sentence =
                 fmt::format("not applicable, because {}: {}", row->reason, finding.sentence);
             finding.verdict = Verdict::vacuous;
-            finding.signature = finding.id = inapplicable_step;
-            finding.name = raft::check_in(finding.id);
+            finding.id = inapplicable_step;
+            finding.kind = finding_kind(finding.id);
+            finding.aliases = {.signature = finding.id};
             return result.findings.push_back(std::move(finding));
         case blameless:
             // It fails the run, although the Raft isn't to blame.
@@ -246,12 +243,12 @@ void ignore_known(RunResult& result, const std::set<std::string>& known) {
 
 bool is_inconclusive(const RunResult& result) {
     if (result.findings.empty()) return false;
-    const std::string& id = result.findings.front().id;
-    return id == ended_by_known || id == inapplicable_step;
+    const FindingKind kind = result.findings.front().kind;
+    return kind.is(Family::ended_by_known) || kind.is(Family::not_applicable);
 }
 
 bool was_ended_by_known(const RunResult& result) {
-    return !result.findings.empty() && result.findings.front().id == ended_by_known;
+    return !result.findings.empty() && result.findings.front().kind.is(Family::ended_by_known);
 }
 
 // Compares a run with the `must violate` line of its scenario.
@@ -270,9 +267,9 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     };
     std::vector<Finding> findings;
     for (const Finding& finding : result.findings) {
-        if (!raft::is_early_warning(finding.name))
+        if (!finding.kind.is_early_warning())
             findings.push_back(finding);
-        else if (finding.name == must.property)
+        else if (finding.name() == must.property)
             return MustResult::expected;
     }
     // The line names a verdict or an ID, which only the first finding can meet. An alternative may
@@ -282,17 +279,17 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         const Finding& first = findings.front();
         if (first.id == must.property || name_of(first.verdict) == must.property)
             return MustResult::expected;
-        if (judge_other(first.name) == MustResult::inconclusive) return MustResult::inconclusive;
+        if (judge_other(first.name()) == MustResult::inconclusive) return MustResult::inconclusive;
         return judge_other(name_of(first.verdict));
     }
     const bool wants_property = is_property(*raft::check_named(must.property));
     // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
     for (const Finding& finding : findings) {
-        const std::optional<raft::Check> check = raft::check_named(finding.name);
+        const std::optional<raft::Check> check = finding.kind.check;
         if (!check.has_value()) return judge_other(name_of(finding.verdict));
         if (is_property(*check) != wants_property) continue;
-        if (finding.name == must.property) return MustResult::expected;
-        return judge_other(finding.name);
+        if (finding.name() == must.property) return MustResult::expected;
+        return judge_other(finding.name());
     }
     return MustResult::inconclusive;
 }

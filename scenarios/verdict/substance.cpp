@@ -116,7 +116,7 @@ RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) 
     if (findings.empty()) return search;
     search.verdict = findings.front().verdict;
     search.findings = std::move(findings);
-    if (search.findings.front().name != "campaign") ignore_known(search, known);
+    if (!search.findings.front().kind.is(Family::campaign)) ignore_known(search, known);
     return search;
 }
 

@@ -138,7 +138,7 @@ Finding with_reason(Finding finding, const Death& death) {
     if (reason) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_reason));
     identify(finding, crash, with_stack(reason_for_old_id.value_or(signal), death));
     if (!reason && (death.cause == Death::Cause::exit || death.code == SIGABRT))
-        finding.exit_path = scenarios::exit_path_in(death.top_frames);
+        finding.crash.exit_path = scenarios::exit_path_in(death.top_frames);
     return finding;
 }
 
@@ -160,7 +160,7 @@ Finding hang_finding(const Death& death, const std::string& place, const std::st
         fmt::format("an event {}{}, so the program was killed{}", symptom, when,
                     death.cause == Death::Cause::sleep ? "; does it write `D` and flush?" : ""),
         {""});
-    finding.old_id = "hang.program";  // users may have saved this ID of earlier versions
+    finding.aliases.former_ids = {"hang.program"};  // users may have saved it
     return finding;
 }
 

@@ -35,9 +35,9 @@ std::string scenario_of(const std::string& bug) {
 // Returns false for a guard of our own Raft, and for a failed step, unless the scenario expects the
 // cluster to stop. Neither shows that the checks see the bug.
 bool is_harm_or_hazard(const Finding& finding, const std::string& check) {
-    if (finding.name.starts_with("invariant")) return false;
+    if (finding.name().starts_with("invariant")) return false;
     if (finding.verdict == Verdict::liveness)
-        return finding.name == "recovery" || check == "liveness";
+        return finding.name() == "recovery" || check == "liveness";
     return finding.verdict == Verdict::safety || finding.verdict == Verdict::not_linearizable;
 }
 
@@ -52,7 +52,7 @@ Seen search(std::vector<Scenario> all, const std::string& check, Seen expected =
             for (const Finding& finding : result.findings)
                 if (is_harm_or_hazard(finding, check)) return Seen::failure;
             for (const Finding& advice : result.advice)
-                if (advice.name == check || name_of(advice.verdict) == check) seen = Seen::advice;
+                if (advice.name() == check || name_of(advice.verdict) == check) seen = Seen::advice;
         }
     }
     return seen;

@@ -26,7 +26,7 @@ void check_run(const Scenario& scenario) {
     for (const Finding& finding : result.findings) {
         CHECK(finding.verdict != Verdict::internal_error, "{}", finding.sentence);
         if (!is_correct(scenario.setup)) continue;
-        CHECK(finding.verdict != Verdict::safety, "{}: {}", finding.name, finding.sentence);
+        CHECK(finding.verdict != Verdict::safety, "{}: {}", finding.name(), finding.sentence);
         CHECK(finding.verdict != Verdict::not_linearizable, "{}", finding.sentence);
     }
 }

@@ -24,9 +24,10 @@ bool was_killed_from_outside(const programs::Outcome& outcome) {
 // each process of the job, including the program under test. That is no bug of the Raft, so the run
 // must be repeated later, and not saved as a failure.
 void blame_exit_on_interrupt(scenarios::RunResult& result) {
-    const bool has_exited =
-        std::ranges::contains(result.findings, "exit", &scenarios::Finding::name);
-    if (!has_exited) return;
+    const auto is_exit = [](const scenarios::Finding& finding) {
+        return finding.kind.is(scenarios::Family::exit);
+    };
+    if (std::ranges::none_of(result.findings, is_exit)) return;
     result.verdict = scenarios::Verdict::interrupted;
     result.findings = {scenarios::make_finding(result.verdict, "interrupted.by_user",
                                                "interrupted when the Raft's program ended")};

@@ -94,7 +94,7 @@ void PoolExecutor::count(const RunResult& result) {
     ++used_.runs;
     used_.events += result.figures.records;
     for (const scenarios::Finding& finding : result.findings)
-        if (finding.name == "hang") ++used_.hangs;
+        if (finding.kind.is(scenarios::Family::hang)) ++used_.hangs;
 }
 
 bool PoolExecutor::is_interrupted() {

@@ -88,7 +88,7 @@ std::optional<Finding> unexpected_end(const programs::Outcome& repetition,
         return std::nullopt;
     const Finding& end = repeated.findings.front();
     // The ID of a crash may quote the last line of the log, which only a recorded run writes.
-    const auto is_alike = [&end](const Finding& finding) { return finding.name == end.name; };
+    const auto is_alike = [&end](const Finding& finding) { return finding.name() == end.name(); };
     bool original_had_it = std::ranges::any_of(original.findings, is_alike);
     for (const scenarios::ExcusedFinding& excused : original.excused)
         original_had_it |= is_alike(excused.finding);

@@ -112,13 +112,14 @@ void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     for (const Json& saved : json.value("advice", Json::array())) {
         scenarios::Finding& advice = result.advice.emplace_back();
         saved.at("id").get_to(advice.id);
+        advice.kind = scenarios::finding_kind(advice.id);
         saved.at("sentence").get_to(advice.sentence);
     }
 }
 
 void write_finding(const scenarios::Finding& finding, Json& json) {
     json["id"] = finding.id;
-    json["signature"] = finding.signature;
+    json["signature"] = finding.aliases.signature;
     json["sentence"] = finding.sentence;
     json["gravity"] = name_of(finding.gravity);
     if (!finding.hint.empty()) json["hint"] = finding.hint;

@@ -12,12 +12,19 @@
 
 namespace whitewater::tools {
 
+inline auto fields_of(scenarios::Aliases& aliases) {
+    return std::tie(aliases.name, aliases.signature, aliases.former_ids);
+}
+
+inline auto fields_of(scenarios::CrashDetails& crash) {
+    return std::tie(crash.message, crash.exit_path, crash.stack);
+}
+
 inline auto fields_of(scenarios::Finding& finding) {
-    return std::tie(finding.verdict, finding.name, finding.sentence, finding.signature, finding.at,
-                    finding.event, finding.where, finding.id, finding.servers, finding.entries,
-                    finding.events, finding.operations, finding.summary, finding.gravity,
-                    finding.old_id, finding.facts, finding.hint, finding.subcase, finding.message,
-                    finding.exit_path, finding.stack);
+    return std::tie(finding.verdict, finding.kind, finding.id, finding.aliases, finding.subcase,
+                    finding.gravity, finding.facts, finding.sentence, finding.summary, finding.hint,
+                    finding.crash, finding.at, finding.event, finding.where, finding.servers,
+                    finding.entries, finding.events, finding.operations);
 }
 
 inline auto fields_of(scenarios::ExcusedFinding& excused) {

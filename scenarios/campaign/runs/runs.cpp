@@ -160,7 +160,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const Plan& plan,
 // Returns whether one of the steps did not get what it expects.
 bool is_failed_step(const scenarios::Finding& finding) {
     return (finding.verdict == Verdict::expectation || finding.verdict == Verdict::liveness) &&
-           finding.name != "recovery";
+           !finding.kind.is(scenarios::Family::recovery);
 }
 
 // Returns true if the run had harm, such as a lost write, that was tolerated and didn't fail it.

@@ -297,8 +297,6 @@ programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
 
 namespace {
 
-constexpr const char* keeps_state_id = "determinism.keeps_state";
-
 std::pair<std::string, sim::Seq> first_finding_key(const RunResult& result) {
     if (result.findings.empty()) return {};
     return {result.findings.front().id, result.findings.front().event};
@@ -307,7 +305,7 @@ std::pair<std::string, sim::Seq> first_finding_key(const RunResult& result) {
 std::string outcome_of(const RunResult& result) {
     if (result.findings.empty()) return "it passes";
     const Finding& first = result.findings.front();
-    return fmt::format("{}: {} at event {}", first.name, printable(first.sentence), first.event);
+    return fmt::format("{}: {} at event {}", first.name(), printable(first.sentence), first.event);
 }
 
 }  // namespace
@@ -361,7 +359,7 @@ void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
     if (alone.fingerprint == result.fingerprint && ends_the_same) return;
 
     result.findings.push_back(scenarios::make_finding(
-        Verdict::nondeterministic, keeps_state_id,
+        Verdict::nondeterministic, "determinism.keeps_state",
         fmt::format("the code under test keeps state from one run to the next\n"
                     "    after other seeds: {}\n    alone: {}",
                     outcome_of(result),
@@ -374,7 +372,7 @@ bool depends_on_earlier_runs(const RunResult& result) {
 }
 
 bool depends_on_earlier_runs(const Finding& finding) {
-    return finding.id == keeps_state_id;
+    return finding.kind.is(scenarios::Variant::keeps_state);
 }
 
 }  // namespace whitewater::tools

@@ -54,7 +54,7 @@ std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles
 // A call that hangs would make the user wait for its limit of time again.
 bool is_worth_recording(const RunResult& result) {
     const scenarios::Finding& first = result.findings.front();
-    return !gravity_of(first).empty() && first.name != "hang" &&
+    return !gravity_of(first).empty() && !first.kind.is(scenarios::Family::hang) &&
            result.figures.records <= scenarios::most_events_explained_unasked;
 }
 
@@ -70,7 +70,7 @@ bool has_same_failure(const sim::Trace& trace, const RunResult& result) {
 std::string added_name(const scenarios::Finding& finding) {
     const std::string name = common_name(finding);
     const bool is_redundant = finding.verdict == scenarios::Verdict::expectation ||
-                              name == name_of(finding.verdict) || has_any(finding.name, {name});
+                              name == name_of(finding.verdict) || has_any(finding.name(), {name});
     return is_redundant ? "" : name;
 }
 
@@ -174,7 +174,7 @@ explain::Explanation explanation_of(const sim::Trace& trace) {
 RunResult without_verbose_details(RunResult result) {
     result.exemptions.clear();
     if (!result.stacks.empty()) result.stacks = "--verbose lists them";
-    for (scenarios::Finding& finding : result.findings) finding.signature = finding.id;
+    for (scenarios::Finding& finding : result.findings) finding.aliases.signature = finding.id;
     return result;
 }
 

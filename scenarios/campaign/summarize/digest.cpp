@@ -33,9 +33,8 @@ std::string short_harm_note(const std::string& note) {
     if (colon == std::string::npos) return note;
     const std::string opening = note.substr(0, colon);
     const std::string id = opening.substr(opening.rfind(' ') + 1);
-    const Verdict verdict =
-        id.starts_with("linearizability.") ? Verdict::not_linearizable : Verdict::safety;
-    scenarios::Finding harm = scenarios::make_finding(verdict, id, note);
+    scenarios::Finding harm = scenarios::make_finding(Verdict::safety, id, note);
+    if (harm.kind.is(raft::Check::linearizability)) harm.verdict = Verdict::not_linearizable;
     harm.subcase = stored_subcase(harm);
     return fmt::format("{} ({}).", opening, common_name(harm));
 }
@@ -60,7 +59,7 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
             {"gravity", text_or_null(gravity_of(finding))},
             {"sentence", finding.sentence},
             {"hint", text_or_null(finding.hint)},
-            {"signature", text_or_null(finding.signature)},
+            {"signature", text_or_null(finding.aliases.signature)},
             {"runs", failure.runs},
             {"first_run", text_or_null(failure.first_run)},
             {"command", text_or_null(failure.command)},
@@ -103,9 +102,8 @@ void sort_by_status(std::vector<ListedFailure>& failures,
 }  // namespace
 
 Urgency urgency_of(const scenarios::Finding& finding) {
-    const std::optional<raft::Check> check = raft::check_named(raft::check_in(finding.id));
     const bool is_seen =
-        check == raft::Check::durability || finding.verdict == Verdict::not_linearizable;
+        finding.kind.is(raft::Check::durability) || finding.verdict == Verdict::not_linearizable;
     return {!is_seen, finding.gravity == raft::Gravity::advice, finding.verdict, finding.gravity};
 }
 

@@ -86,11 +86,7 @@ struct ListedFailure {
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
     // Returns true for a problem of a whole test that consists of failures which are listed, too.
-    bool sums_up_others() const {
-        return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known" ||
-               finding.id == "campaign.few_passed" || finding.id == "campaign.no_release" ||
-               finding.id == "kept.gone";
-    }
+    bool sums_up_others() const { return finding.kind.is(scenarios::Variant::sums_up_others); }
 };
 
 // Advice, a check that was relaxed or skipped, or a scenario that doesn't apply.

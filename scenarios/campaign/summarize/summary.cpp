@@ -24,7 +24,8 @@ using scenarios::Verdict;
 void Summary::add(const RunRecord& record) {
     RunResult result = record.result;
     if (record.is_of_search) excuse_vacuous(result);
-    if (!result.findings.empty() && result.findings.front().id == scenarios::inapplicable_step)
+    if (!result.findings.empty() &&
+        result.findings.front().kind.is(scenarios::Family::not_applicable))
         why_inapplicable_.emplace(record.run.scenario, result.findings.front().sentence);
     simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
     total_.add(result, record.run.scenario);

@@ -26,15 +26,15 @@ constexpr std::string_view known_prefix = "known.";
 // too early is advice if no later leader could lack the entry, and a failure if one could. Both
 // show the same mistake. Two IDs of "recovery" or "budget" are unrelated.
 bool is_same_rule(const std::string& id, const std::string& other) {
-    return id == other ||
-           (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
+    const std::optional<raft::Check> check = scenarios::finding_kind(id).check;
+    return id == other || (check && scenarios::finding_kind(other).is(*check));
 }
 
 // Returns the summary's entry for `word`, a value of --known. Its sentence says what the tolerated
 // failure has led to, since those findings were excused with it.
 ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::string& word) {
     ListedFailure known{ListedFailure::Status::known};
-    known.finding.id = word;
+    known.finding = {.kind = scenarios::finding_kind(word), .id = word};
     std::string& sentence = known.finding.sentence;
     sentence = "It doesn't fail the test, because --known names it.";
     const auto found = tally.consequences.find(std::string(known_prefix) + word);

@@ -16,7 +16,7 @@ using raft::Violation;
 
 const sim::TraceFinding* wrong_answer_in(const sim::Trace& trace) {
     for (const sim::TraceFinding& finding : trace.findings)
-        if (finding.name == name_of(raft::Check::linearizability)) return &finding;
+        if (finding_kind(finding).is(raft::Check::linearizability)) return &finding;
     return nullptr;
 }
 
@@ -72,7 +72,7 @@ bool is_about_read(const Violation& violation) {
 // with a wrong answer, which a reader cares about more than a violated invariant.
 const Violation* leading_violation(const raft::Findings& violations, const sim::Trace& trace) {
     const sim::TraceFinding& first = trace.findings.front();
-    if (!raft::check_named(first.name)) return nullptr;
+    if (!finding_kind(first).check) return nullptr;
     if (wrong_answer_in(trace) != nullptr) return violations.first_property();
     for (const Violation& violation : violations.all())
         if (violation.id == first.id && violation.event == first.event) return &violation;

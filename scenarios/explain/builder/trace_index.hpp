@@ -42,12 +42,16 @@ class TraceIndex {
     // Returns the last event, except that a run goes on after a test's assertion has failed.
     sim::Seq event_of_verdict() const {
         const sim::TraceFinding* first = finding();
-        const bool is_assertion = first != nullptr && first->name == "property";
+        const bool is_assertion = kind_of_finding().is(Family::property);
         return is_assertion && first->event != 0 ? std::min(first->event, last()) : last();
     }
     // Returns the finding that set the verdict; null if there is none.
     const sim::TraceFinding* finding() const {
         return trace_.findings.empty() ? nullptr : &trace_.findings.front();
+    }
+    // Returns the kind of finding(). Its family is unknown if there is none.
+    FindingKind kind_of_finding() const {
+        return finding() == nullptr ? FindingKind{} : finding_kind(*finding());
     }
     sim::Seq last() const { return trace_.records.size(); }
     // Returns an empty event for 0, which a damaged trace may have in place of a message's number.

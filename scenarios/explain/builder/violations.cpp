@@ -358,7 +358,8 @@ struct UnfinishedLoad {
 };
 
 std::optional<UnfinishedLoad> unfinished_load(const TraceIndex& trace) {
-    if (trace.finding()->verdict != "liveness" || trace.finding()->name != "await") return {};
+    if (trace.finding()->verdict != "liveness" || !trace.kind_of_finding().is(Family::await))
+        return {};
     const Seq await = step_before(trace, trace.last());
     const std::optional<Duration> within = lasting_of(trace.details(await));
     if (!within || !trace.details(await).find(TraceDetail::for_load)) return {};

@@ -98,8 +98,9 @@ bool EventContext::is_help_of_elect(const sim::Record& record) const {
 }
 
 bool has_ambiguous_entries(const sim::Trace& trace) {
-    return std::ranges::contains(trace.findings, "log_matching.different_contents",
-                                 &sim::TraceFinding::id);
+    return std::ranges::any_of(trace.findings, [](const sim::TraceFinding& finding) {
+        return finding_kind(finding).is(Variant::different_contents);
+    });
 }
 
 }  // namespace whitewater::explain

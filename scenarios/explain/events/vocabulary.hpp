@@ -5,6 +5,7 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
+#include "scenarios/verdict/findings/kind.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::explain {
@@ -21,6 +22,11 @@ using raft::EntryId;
 using raft::Index;
 using raft::MessageKind;
 using raft::Term;
+using scenarios::Family;
+using scenarios::finding_kind;
+using scenarios::FindingKind;
+using scenarios::Trait;
+using scenarios::Variant;
 using sim::Kind;
 using sim::Record;
 using sim::Seq;

@@ -116,7 +116,7 @@ void find_missing_reply(StalledCluster& stall, const EventPattern& requests,
 WrongDecision missing_action(const TraceQueries& run) {
     using enum raft::Evidence;
     constexpr Duration shortest_stall = seconds(2);
-    if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
+    if (!run.index().kind_of_finding().is(Family::recovery) || !run.sees({roles, log})) return {};
     StalledCluster stall{run, last_interference(run)};
     const Duration stall_length = run[run.end()].time - run[stall.last_disturbance].time;
     if (stall.last_disturbance == 0 || stall_length < shortest_stall) return {};

@@ -168,10 +168,10 @@ void examine_requests(StalledCluster& stall, const Record& election) {
     find_unserved_client(stall, election, Access::write);
     find_unserved_client(stall, election, Access::read);
     if (stall.found) return;
-    // The finding exists, because missing_action() examines only a failed recovery check.
-    const std::string& id = run.index().finding()->id;
-    const bool stays_joint = id == "recovery.no_convergence" && stall.members_of(leader).is_joint();
-    if ((id == "recovery.open_request" || stays_joint) && run.sees({raft::Evidence::members}))
+    const FindingKind kind = run.index().kind_of_finding();
+    const bool stays_joint =
+        kind.is(Variant::no_convergence) && stall.members_of(leader).is_joint();
+    if ((kind.is(Variant::open_request) || stays_joint) && run.sees({raft::Evidence::members}))
         return find_unfinished_change(stall, election);
     for (const NodeId server : stall.running) {
         // A follower passes a read on by asking the leader for a read index.
@@ -343,7 +343,7 @@ WrongDecision reason_for(const TraceQueries& run, const Record& result) {
 
 WrongDecision missed_answer(const TraceQueries& run) {
     const sim::TraceFinding& finding = *run.index().finding();
-    if (finding.name != "outcome" || finding.event > run.end()) return {};
+    if (!run.index().kind_of_finding().is(Family::outcome) || finding.event > run.end()) return {};
     const Record& result = run[finding.event];
     const auto word = static_cast<ResultWord>(result.label);
     const bool is_missed = word == ResultWord::refused || word == ResultWord::timeout;

@@ -166,9 +166,9 @@ bool had_bad_disk(const TraceQueries& run, NodeId server) {
 // if the run failed otherwise, or if a disk fault gave the server a reason to stop.
 WrongDecision cause_of_server_exit(const TraceQueries& run) {
     const sim::TraceFinding& finding = *run.index().finding();
-    const std::string& name = finding.name;
-    if (name != "exit" && name != "failure" && name != "exception" &&
-        finding.id != "adapter.receiver")
+    const FindingKind kind = finding_kind(finding);
+    if (!kind.is(Family::exit) && !kind.is(Family::failure) && !kind.is(Family::exception) &&
+        !kind.is(Variant::wrong_receiver))
         return {};
     // A finding may cite an event that the trace doesn't have. Then `event` is the empty event 0.
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];

@@ -9,7 +9,7 @@ TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
                            const raft::Findings& findings)
     : trace_(trace), index_(index), findings_(findings), end_(index.last()) {
     const sim::TraceFinding* finding = index.finding();
-    if (finding == nullptr || finding->name != "recovery") return;
+    if (finding == nullptr || !finding_kind(*finding).is(Family::recovery)) return;
     while (end_ > 0 && index.event(end_).time > finding->at) --end_;
 }
 

@@ -67,8 +67,8 @@ class WrongMessageFinder {
     // n2 has already sent one for each append that deserved it.
     WrongDecision wrong_rejection(const Record& reply) {
         // A needless rejection may stall or crash a leader, but it excuses no unsafe action.
-        const sim::TraceFinding* failure = run_.index().finding();
-        if (failure != nullptr && raft::check_named(failure->name)) return {};
+        const FindingKind failure = run_.index().kind_of_finding();
+        if (failure.check) return {};
         std::uint64_t& deserved = may_reject_[{reply.node, reply.peer}];
         if (deserved > 0) {
             --deserved;
@@ -84,7 +84,7 @@ class WrongMessageFinder {
         const bool has_entries = arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index);
         if (has_entries && run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0)
             return {};
-        if (has_entries || (failure != nullptr && failure->name == "recovery")) {
+        if (has_entries || failure.is(Family::recovery)) {
             const Time last_rejection =
                 run_[run_.last(sends(reply.node, append_entries_reply).with_answer(no))].time;
             if (last_rejection - reply.time <= run_[run_.end()].time - last_rejection) return {};

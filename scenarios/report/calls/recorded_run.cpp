@@ -83,7 +83,7 @@ std::set<sim::Seq> faults_of_elect(const sim::Trace& trace) {
 bool has_stopped_itself(const RecordedRun& run) {
     if (run.result.findings.empty()) return false;
     const Finding& first = run.result.findings.front();
-    return first.verdict == Verdict::safety && !raft::check_named(first.name);
+    return first.verdict == Verdict::safety && !first.kind.check;
 }
 
 bool is_last_call_to_blame(const RecordedRun& run) {

@@ -111,17 +111,18 @@ std::string common_name(const Finding& finding) {
     if (finding.subcase == Subcase::stale_read) return "stale read";
     if (finding.subcase == Subcase::lost_data) return "lost data";
     if (finding.subcase == Subcase::broken_promise) return "broken promise";
-    // An ID begins with the name of its check, as in "persisted_before_sent.vote_request".
-    const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
-    // The lost entry held only a read, so no write was lost.
-    if (check == "durability" && finding.subcase == Subcase::logged_read) return "lost commit";
-    if (check == "exactly_once" && finding.subcase == Subcase::logged_read) return "duplicate read";
+    const std::optional<raft::Check> check = finding.kind.check;
+    if (finding.subcase == Subcase::logged_read) {
+        // The entry held only a read, so no write was lost or repeated.
+        if (check == raft::Check::durability) return "lost commit";
+        if (check == raft::Check::exactly_once) return "duplicate read";
+    }
     const CommonName* row = common_name_for(finding.id);
-    if (row == nullptr) row = common_name_for(check);
+    // An ID begins with the name of its check, as in "persisted_before_sent.vote_request".
+    if (row == nullptr) row = common_name_for(finding.id.substr(0, finding.id.find_first_of(".:")));
     // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.
     // A greater Gravity is a lighter one.
-    const std::optional<raft::Check> known_check = raft::check_named(check);
-    const bool is_lighter = known_check && finding.gravity > check_row(*known_check).gravity;
+    const bool is_lighter = check && finding.gravity > check_row(*check).gravity;
     if (row != nullptr && !is_lighter) return std::string(row->name);
     if (finding.gravity != raft::Gravity::harm) return std::string(name_of(finding.gravity));
     return name_of(finding.verdict);

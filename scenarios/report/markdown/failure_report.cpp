@@ -79,13 +79,13 @@ class ReportText {
 
     // Returns true if a server's storage code failed. The report then omits messages and the logs
     // of other servers, which would only distract.
-    bool is_storage_failure() const { return worst().name == "storage"; }
+    bool is_storage_failure() const { return worst().kind.is(Family::storage); }
 
     // Returns true if one server and no fault suffice for a failure that is none of Raft's checks.
     bool concerns_only_service() const {
         return !run_.service_calls.empty() && run_.scenario.setup.machines() == 1 &&
                !has_step_of<FaultStep>(run_.scenario) && !has_step_of<Chaos>(run_.scenario) &&
-               !raft::check_named(worst().name) && worst().verdict != Verdict::liveness;
+               !worst().kind.check && worst().verdict != Verdict::liveness;
     }
 
     std::string service_calls() const {
@@ -129,8 +129,8 @@ class ReportText {
             const Finding& finding = *main_findings_[i];
             const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
             // The opening has one loss for each main finding, in the same order.
-            const bool is_whole_above =
-                words.size() <= opening_.losses[i].size() || finding.name == run_.explanation.check;
+            const bool is_whole_above = words.size() <= opening_.losses[i].size() ||
+                                        finding.name() == run_.explanation.check;
             // The rest of a stall lists the servers' states, which the table of the logs shows.
             if (!is_whole_above && finding.verdict != Verdict::liveness)
                 text += "- " + markdown_escaped(capitalized(without_line_numbers(words))) + "\n";
@@ -349,7 +349,7 @@ class ReportText {
 
 bool is_outside_raft_log(const RecordedRun& run) {
     const raft::Traits traits = kv::traits_in(run.trace);
-    const auto check = raft::check_named(run.result.findings.front().name);
+    const auto check = run.result.findings.front().kind.check;
     return traits.hides_log || check == raft::Check::agreed_observations ||
            (traits.has_own_state && check == raft::Check::linearizability &&
             !run.explanation.is_decision);

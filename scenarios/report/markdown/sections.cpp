@@ -30,7 +30,7 @@ StoryRank story_rank(const explain::Sentence& sentence, const sim::Trace& trace,
     using enum kv::TraceKind;
     const sim::Record& event = trace.records[sentence.events.front() - 1];
     for (const Finding* finding : above)
-        if (finding->name == sentence.check) return StoryRank::harm;
+        if (finding->name() == sentence.check) return StoryRank::harm;
     if (above.front()->event != 0 && event.seq > above.front()->event) return StoryRank::aftermath;
     // The scenario already has the faults, and the sentence about an election has its votes.
     const bool is_implied = event.kind == sim::Kind::fault_on || has_kind(event, step) ||

@@ -22,10 +22,10 @@ using OrderedJson = nlohmann::ordered_json;
 // Adds the "title" and the "severity" of the violated check. Both are empty if the finding is no
 // violation.
 void add_check(const Finding& finding, OrderedJson& json) {
-    const auto check = raft::check_named(finding.name);
+    const auto check = finding.kind.check;
     const bool is_violation = check && finding.verdict != Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding) : "";
-    if (finding.id == failed_property) json["title"] = "A property of the test failed";
+    if (finding.kind.is(Variant::failed_property)) json["title"] = "A property of the test failed";
     const char* severity = "";
     if (is_violation) severity = is_property(*check) ? "property" : "rule";
     json["severity"] = severity;
@@ -58,7 +58,8 @@ OrderedJson step_json(const explain::Sentence& step, const std::vector<Finding>&
     // step's events is its own, and the others support it.
     Finding violation;
     for (const Finding& finding : findings)
-        if (finding.name == step.check && finding.event == step.events.front()) violation = finding;
+        if (finding.name() == step.check && finding.event == step.events.front())
+            violation = finding;
     const auto check = raft::check_named(step.check);
     OrderedJson json = {{"title", check ? headline_of(*check, violation) : ""},
                         {"text", step.text},

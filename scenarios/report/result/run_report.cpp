@@ -109,12 +109,12 @@ std::string id_lines(const std::vector<std::string>& ids) {
 std::string other_lines(const RunResult& result, std::size_t most_described, Wording wording) {
     const std::vector<Finding> findings = distinct_findings(result.findings);
     std::string text;
-    std::set<std::string> described = {findings.front().name};  // one of each check
+    std::set<std::string> described = {findings.front().name()};  // one of each check
     std::vector<std::string> rest;
     for (std::size_t i = 1; i < findings.size(); ++i) {
         const Finding& each = findings[i];
-        if (described.size() <= most_described && described.insert(each.name).second)
-            text += fmt::format("  also: {}: {}\n", with_gravity(each.name, each, wording),
+        if (described.size() <= most_described && described.insert(each.name()).second)
+            text += fmt::format("  also: {}: {}\n", with_gravity(each.name(), each, wording),
                                 each.summary.empty() ? sentence_of(each) : printable(each.summary));
         else
             rest.push_back(printable(each.id));
@@ -127,7 +127,7 @@ std::string other_lines(const RunResult& result, std::size_t most_described, Wor
 bool is_told(const Finding& finding, const explain::Explanation& explanation) {
     const auto tells = [&](const explain::Sentence& step) {
         return step.text.contains(finding.sentence) ||
-               (finding.verdict == Verdict::not_linearizable && step.check == finding.name &&
+               (finding.verdict == Verdict::not_linearizable && step.check == finding.name() &&
                 step.events.front() == finding.event);
     };
     return std::ranges::any_of(explanation.sentences, tells);
@@ -165,7 +165,7 @@ std::string details(const RunResult& result, Wording wording) {
     const RunFigures& figures = result.figures;
     const bool is_linearizable =
         std::ranges::none_of(result.excused, [](const ExcusedFinding& each) {
-            return each.finding.name == name_of(raft::Check::linearizability);
+            return each.finding.kind.is(raft::Check::linearizability);
         });
     std::string text =
         fmt::format("  {} of {} operations answered", figures.answered, figures.operations);
@@ -196,7 +196,7 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     std::string text = failed_line(scenario, first);
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
                         raft_of(result));
-    text += fmt::format("  {}: {}", name_of(result.verdict), first.name);
+    text += fmt::format("  {}: {}", name_of(result.verdict), first.name());
     text += words.common_name.empty() ? "\n" : fmt::format(" ({})\n", words.common_name);
     if (words.account.empty()) {
         text += fmt::format("  {}\n{}", sentence_of(first), moment_and_hint(first));
@@ -212,8 +212,8 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")
         text += fmt::format("  severity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
-    if (first.signature != first.id)  // scripts for older versions look for it
-        text += fmt::format("  signature: {}\n", printable(first.signature));
+    if (first.aliases.signature != first.id)  // scripts for older versions look for it
+        text += fmt::format("  signature: {}\n", printable(first.aliases.signature));
     return text;
 }
 
@@ -264,9 +264,9 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
     Json list = Json::array();
     for (const Finding& finding : findings) {
         Json json = {{"verdict", name_of(finding.verdict)},
-                     {"name", finding.name},
+                     {"name", finding.name()},
                      {"sentence", finding.sentence},
-                     {"signature", finding.signature},
+                     {"signature", finding.aliases.signature},
                      {"at_us", finding.at.us},
                      {"event", finding.event},
                      {"line", finding.where.line},
@@ -277,7 +277,7 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
                      {"operations", Json::array()},
                      {"gravity", gravity_of(finding).empty() ? Json() : Json(gravity_of(finding))}};
         if (!finding.hint.empty()) json["hint"] = finding.hint;
-        if (!finding.stack.empty()) json["stack"] = finding.stack;
+        if (!finding.crash.stack.empty()) json["stack"] = finding.crash.stack;
         if (finding.subcase != Subcase::plain) json["subcase"] = name_of(finding.subcase);
         for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
         for (const raft::EntryId entry : finding.entries)

@@ -72,7 +72,9 @@ std::string unlinked_verdict(const std::vector<Finding>& findings,
                              const explain::Explanation& story) {
     if (findings.empty() || story.sentences.empty()) return {};
     const Finding& verdict = findings.front();
-    const auto tells_it = [&](const explain::Sentence& told) { return told.check == verdict.name; };
+    const auto tells_it = [&](const explain::Sentence& told) {
+        return told.check == verdict.name();
+    };
     if (verdict.gravity != raft::Gravity::hazard || story.wrong_answer.empty() ||
         std::ranges::any_of(story.sentences, tells_it))
         return {};
@@ -163,7 +165,7 @@ bool is_in_parentheses(std::string_view text, std::size_t position) {
 }
 
 bool is_stated_by_gist(const Finding& finding, const explain::Explanation& explanation) {
-    return finding.name == explanation.check && is_at_cause(finding.event, explanation);
+    return finding.name() == explanation.check && is_at_cause(finding.event, explanation);
 }
 
 // Returns where the servers' states begin in a finding's sentence, or npos. In "had not elected a
@@ -194,7 +196,8 @@ std::string summary_opening(const Finding& finding) {
     // A wrong answer quotes keys and values, whose punctuation is no place to cut.
     if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line_width);
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
-    if (finding.name == "application") return cut_at_word(text, 10 * line_width);  // likewise
+    if (finding.kind.is(Family::application))
+        return cut_at_word(text, 10 * line_width);  // likewise
     text = text.substr(0, start_of_states(text));
     for (const std::size_t room : {2 * line_width, 3 * line_width}) {
         if (text.size() <= room) return text;
@@ -207,7 +210,7 @@ std::string summary_opening(const Finding& finding) {
 }
 
 std::string summary_headline(const Finding& finding, const explain::Explanation& explanation) {
-    const std::optional<raft::Check> check = raft::check_named(finding.name);
+    const std::optional<raft::Check> check = finding.kind.check;
     // The sentence about data that the final recovery has lost says more than the history does.
     if (check == raft::Check::linearizability && finding.subcase != Subcase::lost_data &&
         !explanation.wrong_answer.empty())

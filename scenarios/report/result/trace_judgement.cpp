@@ -90,7 +90,7 @@ std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Tra
     std::vector<Finding> findings = judgement.findings;
     // No checker can find a panic or a stall, but that is what the explanation describes, even if
     // an invariant was violated before.
-    if (recorded && (findings.empty() || !raft::check_named(recorded->name)))
+    if (recorded && (findings.empty() || !recorded->kind.check))
         findings.insert(findings.begin(), *recorded);
     return findings;
 }

@@ -86,7 +86,7 @@ std::string unobserved_violations(const kv::OperationTracker& operations) {
 std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
                                             const std::vector<Finding>& others) {
     const std::string sentence = unobserved_violations(operations);
-    const auto is_early = [](const Finding& other) { return raft::is_early_warning(other.name); };
+    const auto is_early = [](const Finding& other) { return other.kind.is_early_warning(); };
     if (sentence.empty() || !std::ranges::all_of(others, is_early)) return std::nullopt;
     Finding finding =
         make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
@@ -189,7 +189,7 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
     finding.sentence +=
         fmt::format("{} Before that, {}.", finding.sentence.ends_with('.') ? "" : ".",
                     fmt::join(clauses, ", and "));
-    if (finding.name != "storage" && has_undetectable_loss(cluster))
+    if (!finding.kind.is(Family::storage) && has_undetectable_loss(cluster))
         finding.sentence += " That counts as a wiped disk, which is outside Raft's fault model.";
 }
 

@@ -67,8 +67,7 @@ void StateDifferences::look(const kv::Cluster& cluster) {
     const std::vector<raft::Violation>& violations = cluster.safety().findings().all();
     for (; seen_ < violations.size(); ++seen_) {
         const raft::Violation& violation = violations[seen_];
-        if (violation.id == "state_machine_safety.different_states" ||
-            violation.id == "state_machine_safety.snapshot_differs")
+        if (finding_kind(violation.id).is(Variant::different_states))
             differences_.push_back({violation.id, violation.event,
                                     difference_at(violation.involved.front(), cluster)});
     }

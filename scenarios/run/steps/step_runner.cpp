@@ -85,9 +85,8 @@ bool StepRunner::is_lenient(const Step& step) const {
 // `lenient on` forgives a step that didn't get the cluster where the scenario wanted it: a refusal,
 // a timeout, or a step that can't apply. It doesn't forgive what the cluster did wrong.
 bool StepRunner::may_skip_failure() const {
-    const std::string& name = failure_->name;
-    const bool is_assertion = name == "expect" || name == "always" || name == "never";
-    return !is_assertion && !has_wrong_answer_ && name != "stop" && is_lenient(*failed_step_);
+    return !failure_->kind.has(Trait::never_forgiven) && !has_wrong_answer_ &&
+           is_lenient(*failed_step_);
 }
 
 bool StepRunner::fails_silently(const Step& step) {

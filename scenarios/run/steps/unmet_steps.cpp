@@ -63,15 +63,15 @@ struct DemandOfTest {
 // `step` is null if the finding says that a line had no effect.
 StepDemand demand_of(const Finding& finding, const Step* step) {
     using enum StepDemand;
-    if (finding.id.starts_with("vacuity_check.no_success")) return progress;
-    if (step == nullptr || finding.name == "selector") return effect;
+    if (finding.kind.is(Variant::no_success)) return progress;
+    if (step == nullptr || finding.kind.is(Family::selector)) return effect;
     if (std::holds_alternative<Elect>(step->action)) return roles;
     if (const auto* operation = std::get_if<ClientOperation>(&step->action))
         return demand_of(operation->outcomes);
     const Condition* condition = condition_of(*step);
     if (condition == nullptr) return progress;
     const StepDemand demand = std::visit(DemandOfTest{}, condition->test);
-    if (finding.name != "never") return demand;
+    if (!finding.kind.is(Family::never)) return demand;
     if (demand == progress) return absence;
     return demand == absence && !std::holds_alternative<MessageCount>(condition->test) ? progress
                                                                                        : demand;

@@ -10,16 +10,8 @@
 
 namespace whitewater::scenarios {
 
-namespace {
-
-std::optional<raft::Check> check_with(const std::string& id) {
-    return raft::check_named(raft::check_in(id));
-}
-
-}  // namespace
-
 bool is_broken_rule(const std::string& symptom) {
-    const std::optional<raft::Check> check = check_with(symptom);
+    const std::optional<raft::Check> check = finding_kind(symptom).check;
     return check && !is_property(*check);
 }
 
@@ -28,13 +20,13 @@ bool is_broken_rule(const std::string& symptom) {
 // the rule that notices the loss, and a broken rule comes before the properties that it can break.
 const Finding& earliest_finding(const RunResult& result) {
     const auto order = [](const Finding& finding) {
-        return std::tuple(finding.at, finding.name != "storage", !is_broken_rule(finding.id),
-                          finding.event);
+        return std::tuple(finding.at, !finding.kind.is(Family::storage),
+                          !is_broken_rule(finding.id), finding.event);
     };
     const Finding* first = &*std::ranges::min_element(result.findings, {}, order);
     for (const Finding& finding : result.findings)
         if (finding.at == first->at && is_broken_rule(finding.id) && is_broken_rule(first->id) &&
-            can_lead_to(*check_with(finding.id), *check_with(first->id)))
+            can_lead_to(*finding.kind.check, *first->kind.check))
             first = &finding;
     return *first;
 }

@@ -117,8 +117,8 @@ std::string mistake_in_option(std::string_view ingredient, const raft::guest::Ad
 }
 
 Ingredients ingredients_of(const Finding& first) {
-    if (first.exit_path.empty()) return {};
-    return {std::string(exit_prefix) + first.exit_path};
+    if (first.crash.exit_path.empty()) return {};
+    return {std::string(exit_prefix) + first.crash.exit_path};
 }
 
 IngredientKind kind_of_ingredient(std::string_view name) {

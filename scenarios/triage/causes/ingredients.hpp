@@ -29,7 +29,7 @@ Ingredients ingredients_of(const sim::Trace& trace, const Finding& first);
 // adapter's defaults are unknown, so it lists only the options that the setup names.
 Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest);
 
-// Returns the ingredient for Finding::exit_path, such as "exit load_log > give_up", or none.
+// Returns the ingredient for CrashDetails::exit_path, such as "exit load_log > give_up", or none.
 Ingredients ingredients_of(const Finding& first);
 
 enum class IngredientKind : std::uint8_t {

@@ -30,7 +30,7 @@ std::uint64_t events_to_repeat(const RunResult& result, SeparationScope scope) {
     constexpr std::uint64_t spare_events_if_diverged = 20'000;
     if (scope == SeparationScope::as_run) return result.figures.records + spare_events;
     const auto diverges = [](const Finding& finding) {
-        const std::optional<raft::Check> check = raft::check_named(finding.name);
+        const std::optional<raft::Check> check = finding.kind.check;
         return check && finding.gravity == raft::Gravity::harm &&
                can_lead_to(*check, raft::Check::state_machine_safety);
     };

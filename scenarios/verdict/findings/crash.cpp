@@ -319,14 +319,14 @@ std::vector<std::string> abridged_stack(const std::vector<std::string>& frames) 
 }
 
 std::string crash_stack_lines(const Finding& finding) {
-    std::string text = finding.stack.empty() ? "" : "  the stack, abridged:\n";
-    for (const std::string& frame : finding.stack)
+    std::string text = finding.crash.stack.empty() ? "" : "  the stack, abridged:\n";
+    for (const std::string& frame : finding.crash.stack)
         text += fmt::format("    {}\n", printable(utf8_prefix(frame, widest_quote)));
     return text;
 }
 
 bool has_line_numbers(const Finding& finding) {
-    return !finding.stack.empty() && finding.stack.front().contains(' ');
+    return !finding.crash.stack.empty() && finding.crash.stack.front().contains(' ');
 }
 
 // Returns the part of a program's standard error that a report quotes: the beginning of its crash
@@ -337,12 +337,9 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
     constexpr std::size_t most_quoted = 12;
     const std::vector<std::string_view> lines = lines_of(standard_error);
     if (lines.empty()) return {};
-    // These are the names of the findings with which a program ends a run.
-    const std::initializer_list<std::string_view> endings = {
-        "exit", "crash", "assertion", "hang", "failure", "exception", "adapter"};
     // Quote the last lines only if the program ended the run. Other findings may lie long before
     // them.
-    const bool has_ended = std::ranges::contains(endings, finding.name);
+    const bool has_ended = finding.kind.has(Trait::ends_program);
     const std::optional<CrashReport> crash =
         has_ended ? crash_at_end_of(standard_error) : std::nullopt;
     const std::size_t tail_length =

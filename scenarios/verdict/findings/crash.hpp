@@ -49,18 +49,18 @@ std::string function_in(std::string_view signature);
 bool is_helper(std::string_view frame);
 // Returns the frames without their places.
 std::vector<std::string> functions_in(std::vector<std::string> frames);
-// Returns Finding::stack for these frames, which are as in ww_crash.
+// Returns CrashDetails::stack for these frames, which are as in ww_crash.
 std::vector<std::string> abridged_stack(const std::vector<std::string>& frames);
 // Returns the first function that isn't a helper. It has no name if there is none.
 CrashPlace first_own_function(const std::vector<std::string>& frames);
-// Returns Finding::exit_path for this stack, whose top frame comes first.
+// Returns CrashDetails::exit_path for this stack, whose top frame comes first.
 std::string exit_path_in(const std::vector<std::string>& frames);
 // Returns "panic: no entry", with the first line of the message. Either part may be empty.
 std::string crash_reason(std::string_view kind, std::string_view message);
 
 // Gives the finding the ID "name.reason_in_place". The reason loses what changes from seed to seed:
 // numbers, addresses, times, and data. The ID ends with a hash if its words alone could be those of
-// another bug. `old` is the crash as earlier versions read it. Its IDs are kept in `old_id`, so
+// another bug. `old` is the crash as earlier versions read it. Its IDs become aliases, so
 // that stored IDs still match.
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old);
 // Returns true if one of our adapter kits panicked, because of its own bug or of misuse by the

@@ -139,7 +139,7 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
         variant += (variant.empty() ? "in_" : "_in_") + joined_words(words_of(name), longest_place);
     if (!is_whole || !place.code.empty())
         variant = id_for(variant.empty() ? "reason" : variant, whole + place.name + place.code);
-    return finding.name + "." + variant;
+    return finding.name() + "." + variant;
 }
 
 // Returns true for a part of a function's name that the compiler has added. An edit may change it.
@@ -211,7 +211,7 @@ std::string crash_reason(std::string_view kind, std::string_view message) {
     return fmt::format("{}{}{}", kind, kind.empty() || message.empty() ? "" : ": ", message);
 }
 
-// Gives the finding an ID from the crash's reason and place. It also lists in `old_id` the IDs that
+// Gives the finding an ID from the crash's reason and place. Its aliases get the IDs that
 // earlier versions gave this crash, so that users' lists of known failures still match. `old` is
 // the crash as those versions parsed it.
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old) {
@@ -223,9 +223,10 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     if (is_generic_in_cpp(crash.reason))  // --known also takes its ID without the class
         old_ids.push_back(crash_id(finding, crash.reason, {crash.place.name, crash.place.code}));
     finding.id = crash_id(finding, crash.reason, crash.place);
+    finding.kind = finding_kind(finding.id);
     old_ids.erase(std::ranges::unique(old_ids).begin(), old_ids.end());
     std::erase(old_ids, finding.id);
-    finding.old_id = fmt::format("{}", fmt::join(old_ids, " "));
+    finding.aliases.former_ids = std::move(old_ids);
 }
 
 // A kit marks its own panics with the first frame "whitewater.panic". The stack alone can't tell,

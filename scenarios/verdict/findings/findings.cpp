@@ -29,11 +29,11 @@ void add_once(std::vector<Item>& items, Item item) {
 // line with the message if the guest reported a kind or frames.
 void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
-    const bool has_ended = failure.name == "exit";
+    const bool has_ended = finding.kind.is(Family::exit);
     std::string_view text = failure.relation;
     if (text.starts_with(broken_promise_prefix)) {
         text.remove_prefix(broken_promise_prefix.size());
-        if (failure.name == "failure") finding.subcase = Subcase::broken_promise;
+        if (finding.kind.is(Family::failure)) finding.subcase = Subcase::broken_promise;
     }
     // There are two sources. `reported` comes from the fields that the guest has filled in, and
     // wins if there are any. `printed` is parsed from the text, as earlier versions did, so it also
@@ -52,25 +52,24 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
-    finding.stack = abridged_stack(has_fields ? failure.frames : crash.frames);
+    finding.crash.stack = abridged_stack(has_fields ? failure.frames : crash.frames);
     if (failure.kind == "exit" || (failure.kind == "abort" && text.empty()))
-        finding.exit_path = exit_path_in(functions);
-    // All panics of a kit share one ID. --known still takes the specific one, through `old_id`.
+        finding.crash.exit_path = exit_path_in(functions);
+    // All panics of a kit share one ID. --known still takes the specific one.
     if (is_adapter_kit_panic(crash, functions))
-        finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");
+        finding.aliases.former_ids.push_back(std::exchange(finding.id, "adapter.kit_panic"));
 }
 
 }  // namespace
 
 Finding make_finding(Verdict verdict, std::string id, std::string sentence,
                      const std::vector<std::string>& parts) {
-    Finding finding;
-    finding.verdict = verdict;
-    finding.name = raft::check_in(id);
-    finding.sentence = std::move(sentence);
-    finding.signature = raft::old_signature(id, parts);
-    finding.id = std::move(id);
-    return finding;
+    std::string signature = raft::old_signature(id, parts);
+    return {.verdict = verdict,
+            .kind = finding_kind(id),
+            .id = std::move(id),
+            .aliases = {.signature = std::move(signature)},
+            .sentence = std::move(sentence)};
 }
 
 void mark_as_after_recovery(Finding& finding) {
@@ -98,22 +97,19 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
         id += "." + failure.variant;
     else
         id = id_for(id + ".reported", failure.relation);
-    const bool is_misuse = failure.name == "too much" || id == "adapter.unobservable_call" ||
-                           id == "adapter.bad_argument";
-    Verdict verdict = is_misuse ? Verdict::usage : Verdict::safety;
-    if (failure.name == "downgrade") verdict = Verdict::expectation;
-    Finding finding = make_finding(verdict, id, failure.sentence);
-    finding.name = failure.name;
-    finding.message = failure.message;
+    Finding finding = make_finding(Verdict::safety, id, failure.sentence);
+    if (finding.kind.is(Family::too_much) || finding.kind.is(Variant::misused_simulator))
+        finding.verdict = Verdict::usage;
+    if (finding.kind.is(Family::downgrade)) finding.verdict = Verdict::expectation;
+    finding.aliases = {.name = failure.name, .signature = failure.name};
+    finding.crash.message = failure.message;
     finding.hint = failure.hint;
-    finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
-    // These IDs would be the same for every crash, so the reason and the place make a better one.
-    if (id == "failure.reported" || id == "storage.reported" || id == "exit.program" ||
-        id == "exception.uncaught") {
-        finding.signature = failure.name;
+    // Such an ID would be the same for every crash, so the reason and the place make a better one.
+    if (finding.kind.is(Variant::unnamed_crash))
         identify_crash(finding, failure);
-    }
+    else if (!failure.relation.empty())
+        finding.aliases.signature += ": " + failure.relation;
     return finding;
 }
 
@@ -121,7 +117,7 @@ Finding finding_of(const CheckFailure& failure, Verdict verdict) {
     const std::string stem = verdict == Verdict::safety ? "invariant.condition" : "check.condition";
     Finding finding = make_finding(verdict, id_for(stem, failure.condition()), failure.what(),
                                    {raft::old_path(failure.file())});
-    finding.name += ":" + failure.file();
+    finding.aliases.name = finding.name() + ":" + failure.file();
     return finding;
 }
 
@@ -136,8 +132,7 @@ Finding finding_of(const std::exception& failure) {
 
 Finding finding_of(const raft::Violation& violation) {
     Finding finding = make_finding(Verdict::safety, violation.id, violation.sentence);
-    finding.name = violation.property;
-    finding.signature = violation.signature;
+    finding.aliases.signature = violation.signature;
     finding.at = violation.at;
     finding.event = violation.event;
     finding.servers = violation.involved;
@@ -197,18 +192,18 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
     trace.verdict = findings.empty()
                         ? name_of(Verdict::passed)
                         : fmt::format("{}: {}: {}", name_of(findings.front().verdict),
-                                      findings.front().name, findings.front().sentence);
+                                      findings.front().name(), findings.front().sentence);
     trace.findings.clear();
     for (const Finding& finding : findings) {
         std::vector<sim::TraceFinding::Entry> entries;
         entries.reserve(finding.entries.size());
         for (const raft::EntryId entry : finding.entries)
             entries.push_back({entry.index.value, entry.term.value});
-        trace.findings.push_back({name_of(finding.verdict), finding.name, finding.id,
+        trace.findings.push_back({name_of(finding.verdict), finding.name(), finding.id,
                                   finding.sentence, finding.at, finding.event,
                                   static_cast<std::uint64_t>(finding.where.line), finding.servers,
                                   std::move(entries), finding.events, finding.operations,
-                                  std::string(gravity_of(finding)), finding.message});
+                                  std::string(gravity_of(finding)), finding.crash.message});
     }
 }
 
@@ -221,8 +216,9 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         if (!verdict) continue;
         Finding& finding =
             findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
-        finding.name = stored.name;
-        finding.message = stored.message;
+        finding.kind = finding_kind(stored);
+        finding.aliases.name = stored.name;
+        finding.crash.message = stored.message;
         finding.at = stored.at;
         finding.event = stored.event;
         finding.where.line = static_cast<int>(stored.line);
@@ -230,7 +226,7 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         finding.events = stored.events;
         finding.operations = stored.operations;
         finding.subcase = stored_subcase(finding);
-        const std::optional<raft::Check> check = raft::check_named(stored.name);
+        const std::optional<raft::Check> check = finding.kind.check;
         finding.gravity = raft::gravity_named(stored.gravity)
                               .value_or(check ? check_row(*check).gravity : raft::Gravity{});
         for (const sim::TraceFinding::Entry entry : stored.entries)
@@ -262,10 +258,11 @@ Subcase subcase_in_sentence(const Finding& finding) {
     const auto says = [&](std::string_view phrase) { return has_any(finding.sentence, {phrase}); };
     if (finding.verdict == Verdict::not_linearizable && says(" before the get was called"))
         return says(after_recovery_suffix) ? Subcase::lost_data : Subcase::stale_read;
-    if (finding.id.starts_with("failure.") && says(broken_promise_prefix))
+    if (finding_kind(finding.id).is(Family::failure) && says(broken_promise_prefix))
         return Subcase::broken_promise;
-    const bool is_about_entry =
-        starts_with_any(finding.id, {"durability", "acknowledged_before_durable", "exactly_once"});
+    const bool is_about_entry = finding.kind.is(raft::Check::durability) ||
+                                finding.kind.is(raft::Check::acknowledged_before_durable) ||
+                                finding.kind.is(raft::Check::exactly_once);
     return is_about_entry && says(raft::logged_read) ? Subcase::logged_read : Subcase::plain;
 }
 
@@ -281,17 +278,13 @@ Subcase stored_subcase(const Finding& finding, std::string_view name) {
     return subcase_in_sentence(finding);
 }
 
-std::string_view headline_of(raft::Check check, Subcase subcase) {
-    if (subcase != Subcase::logged_read) return check_row(check).title;
-    if (check == raft::Check::durability) return "The entry of an answered read is lost";
-    if (check == raft::Check::exactly_once) return "A read is executed twice";
-    return "A read is answered before its entry is safe";
-}
-
 std::string_view headline_of(raft::Check check, const Finding& violation) {
     for (const auto& [id, headline] : headlines_by_id)
         if (id == violation.id) return headline;
-    return headline_of(check, violation.subcase);
+    if (violation.subcase != Subcase::logged_read) return check_row(check).title;
+    if (check == raft::Check::durability) return "The entry of an answered read is lost";
+    if (check == raft::Check::exactly_once) return "A read is executed twice";
+    return "A read is answered before its entry is safe";
 }
 
 }  // namespace whitewater::scenarios

@@ -25,7 +25,7 @@ inline constexpr std::string_view broken_promise_prefix = "broken promise: ";
 // The end of the sentence about a wrong answer that came after the recovery.
 inline constexpr std::string_view after_recovery_suffix = "; the cluster had recovered by then";
 
-// Returns a finding whose name and signature follow from its ID, which is `check.variant`. Only
+// Returns a finding whose kind and signature follow from its ID, which is `check.variant`. Only
 // the signatures in old_signatures.cpp need `parts`.
 Finding make_finding(Verdict verdict, std::string id, std::string sentence,
                      const std::vector<std::string>& parts = {});
@@ -78,11 +78,9 @@ std::string_view name_of(Subcase subcase);
 // and older folders have no such field, so with an empty name, the stored sentence decides.
 Subcase stored_subcase(const Finding& finding, std::string_view name = {});
 
-// Returns the headline of a violation. Two checks speak of a write, but they also fail if libraft
-// loses the entry of "get x", in a run in which nobody writes.
-std::string_view headline_of(raft::Check check, Subcase subcase);
 // Returns the headline of this violation of `check`. The check's own may be false of it: if n1 wins
-// term 3 twice, that term doesn't have "two leaders".
+// term 3 twice, that term doesn't have "two leaders". And some checks speak of a write, but they
+// also fail if libraft loses the entry of "get x", in a run in which nobody writes.
 std::string_view headline_of(raft::Check check, const Finding& violation);
 
 }  // namespace whitewater::scenarios

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "raft/invariants/safety/findings.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -46,6 +48,15 @@ std::optional<Verdict> verdict_named(std::string_view name) {
     return std::nullopt;
 }
 
+std::string Finding::name() const {
+    return aliases.name.empty() ? std::string(raft::check_in(id)) : aliases.name;
+}
+
+bool Finding::is_stored_as(const std::string& word) const {
+    return word == id || word == aliases.signature ||
+           std::ranges::contains(aliases.former_ids, word);
+}
+
 bool outranks(const Finding& first, const Finding& second) {
     const int a = row_of(first.verdict).precedence;
     const int b = row_of(second.verdict).precedence;
@@ -59,9 +70,7 @@ void WorstFinding::note(const Finding& finding) {
 }
 
 void WorstFinding::note(Verdict verdict) {
-    Finding finding;
-    finding.verdict = verdict;
-    note(finding);
+    note(Finding{.verdict = verdict});
 }
 
 void rank(std::vector<Finding>& findings) {

@@ -9,8 +9,8 @@
 
 #include "raft/interface/types.hpp"
 #include "raft/invariants/judge/fact_set.hpp"
-#include "raft/invariants/safety/names.hpp"
 #include "scenarios/language/written.hpp"
+#include "scenarios/verdict/findings/kind.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace/trace.hpp"
 
@@ -48,43 +48,52 @@ enum class Subcase : std::uint8_t {
     broken_promise,  // the library keeps running, but has violated its own interface
 };
 
-// One thing that went wrong in a run.
+// What is known about a server that has stopped.
+struct CrashDetails {
+    std::string message{};  // the reason with which it stopped, such as its panic
+    // For a server that exits or aborts without a message: the function that does so, after its
+    // caller, as in "load_log > give_up". It tells apart bugs that share the ID.
+    std::string exit_path{};
+    // The most telling frames, the innermost first: "raft.(*Raft).restore raft.go:12".
+    std::vector<std::string> stack{};
+};
+
+// The words besides its ID under which output, stored files, and --known name a finding.
+struct Aliases {
+    std::string name{};       // see Finding::name(); empty: the part of the ID before its dot
+    std::string signature{};  // what earlier versions printed in place of the ID
+    std::vector<std::string> former_ids{};  // of a crash
+};
+
+// One thing that went wrong in a run. make_finding() gives it the kind that belongs to its ID.
 struct Finding {
     Verdict verdict{};
-    std::string name;      // what failed: "election_safety", "await", "invariant:raft/core/log.cpp"
-    std::string sentence;  // what happened
-    std::string signature;  // what earlier versions printed in place of the ID
-    Time at;
-    sim::Seq event = 0;  // the event at which it was detected
-    Spot where;          // the part of the scenario that failed; line 0 if there is none
-    // Names the kind of failure as `check.variant`, and never changes. Equal failures have equal
-    // IDs.
+    FindingKind kind{};
+    // Names the failure as `check.variant`, and never changes. Equal failures have equal IDs.
     std::string id{};
+    Aliases aliases{};
+    Subcase subcase{};
+    raft::Gravity gravity{};
+    raft::Facts facts{};  // for the judge
+
+    std::string sentence{};  // what happened
+    std::string summary{};   // if not empty, the sentence without the details at its end
+    std::string hint{};      // a likely cause for which the run has evidence; it decides nothing
+    CrashDetails crash{};
+
+    Time at{};
+    sim::Seq event = 0;  // the event at which it was detected
+    Spot where{};        // the part of the scenario that failed; line 0 if there is none
     // Each of these lists starts with its main item, and may be empty.
     std::vector<NodeId> servers{};
     std::vector<raft::EntryId> entries{};  // a term of 0 is unknown
     std::vector<sim::Seq> events{};
     std::vector<OperationId> operations{};
-    std::string summary{};  // if not empty, the sentence without the details at its end
-    raft::Gravity gravity{};
-    std::string old_id{};  // the former IDs of a crash, separated by spaces; --known takes them
-    raft::Facts facts{};   // for the judge
-    std::string hint{};    // a likely cause for which the run has evidence; it decides nothing
-    Subcase subcase{};
-    std::string message{};  // the reason with which a server stopped, such as its panic
-    // For a server that exits or aborts without a message: the function that does so, after its
-    // caller, as in "load_log > give_up". It tells apart bugs that share the ID.
-    std::string exit_path{};
-    // The most telling frames of a crash, the innermost first: "raft.(*Raft).restore raft.go:12".
-    std::vector<std::string> stack{};
 
-    bool was_called(const std::string& word) const {
-        return !word.empty() && (" " + old_id + " ").contains(" " + word + " ");
-    }
+    // Returns what failed, for output: "election_safety", "await", "invariant:raft/core/log.cpp".
+    std::string name() const;
     // Returns true if a file of this or an earlier release may have stored the finding as `word`.
-    bool is_stored_as(const std::string& word) const {
-        return word == id || word == signature || was_called(word);
-    }
+    bool is_stored_as(const std::string& word) const;
 };
 
 // Returns true if `first` sets the verdict of a run that also has `second`. By exit code, the order

@@ -46,10 +46,10 @@ TEST(GuestRestart, CanLeaveAGapInAStepAndInTheLivenessPhase) {
     const RunResult in_step =
         run_scripted(script, "liveness off\nwait 1s\ncrash n1\nrestart n1\nwait 1s\n");
     ASSERT_FALSE(in_step.findings.empty());
-    EXPECT_EQ(in_step.findings.front().name, "contiguous_log");
+    EXPECT_EQ(in_step.findings.front().name(), "contiguous_log");
     const RunResult in_phase = run_scripted(script, "wait 1s\ncrash n1\nwait 1s\n");
     ASSERT_FALSE(in_phase.findings.empty());
-    EXPECT_EQ(in_phase.findings.front().name, "contiguous_log");
+    EXPECT_EQ(in_phase.findings.front().name(), "contiguous_log");
 }
 
 TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
@@ -61,7 +61,7 @@ TEST(GuestRestart, CanFailInAStepAndInTheLivenessPhase) {
                               "wait 1s\ncrash n1\nwait 1s\n"}) {
         const RunResult result = run_scripted(script, steps);
         ASSERT_FALSE(result.findings.empty());
-        EXPECT_EQ(result.findings.front().name, "failure");
+        EXPECT_EQ(result.findings.front().name(), "failure");
     }
 }
 

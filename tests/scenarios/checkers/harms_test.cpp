@@ -86,7 +86,7 @@ wait       1s
 bool tells(const Story& story, const std::vector<Finding>& found) {
     const auto has = [&found](Check check, Gravity gravity) {
         return std::ranges::any_of(found, [&](const Finding& finding) {
-            return finding.name == name_of(check) && finding.gravity == gravity;
+            return finding.name() == name_of(check) && finding.gravity == gravity;
         });
     };
     return has(story.harm, Gravity::harm) && std::ranges::all_of(story.rules, [&has](Check rule) {

@@ -130,7 +130,7 @@ TEST(ForgetfulStarts, LoseAWriteAndAreNamedAsTheCause) {
                         "c1 put x 1 -> ok\n{} n2\ncrash n1\nrestart n2\nheal\nc1 get x -> 1\n",
                         fault));
         ASSERT_EQ(run.result.verdict, Verdict::safety);
-        EXPECT_EQ(run.result.findings.front().name, "durability");
+        EXPECT_EQ(run.result.findings.front().name(), "durability");
         expect_complaint_with(run.result, cause);
         for (const Finding& finding : run.result.findings)
             EXPECT_EQ(finding.gravity, raft::Gravity::harm) << finding.id;

@@ -49,7 +49,7 @@ TEST(HarmSearch, GetsFromAnEarlyAcknowledgementToALostWrite) {
     ASSERT_TRUE(answer.harm);
     EXPECT_LT(answer.runs, 500U);
     Shrunk shrunk = shrink_harm(*answer.harm, hazard.id, executor);
-    EXPECT_EQ(shrunk.finding.name, "durability");
+    EXPECT_EQ(shrunk.finding.name(), "durability");
     EXPECT_LT(shrunk.scenario.steps.size(), answer.harm->scenario.steps.size());
     EXPECT_EQ(run_here(shrunk.scenario, {}).findings.at(0).gravity, raft::Gravity::harm);
     shrunk.scenario.setup.mutation.reset();
@@ -74,7 +74,7 @@ TEST(HarmSearch, DoesNotBlameALearnerForWhatItsLeaderLoses) {
             .value();
     const std::string word = "persisted_before_sent.acknowledgement";
     LocalExecutor executor = executor_that_knows(word);
-    EXPECT_EQ(run_here(both, {}).findings.at(0).name, "durability");
+    EXPECT_EQ(run_here(both, {}).findings.at(0).name(), "durability");
     EXPECT_FALSE(search_harm({word, {both}, {}, 1}, executor).harm);
 }
 

@@ -22,7 +22,7 @@ std::set<std::string> findings_with(const char* name, const std::string& setting
     std::set<std::string> names;
     RunOptions options;
     for (options.seed = 1; options.seed <= 10; ++options.seed)
-        for (const Finding& finding : run(scenario, options).findings) names.insert(finding.name);
+        for (const Finding& finding : run(scenario, options).findings) names.insert(finding.name());
     return names;
 }
 
@@ -86,7 +86,7 @@ TEST(Leases, AreSafeFromChaosButNotFromSteps) {
                            "every 1ms just in case\n")
                   .verdict,
               Verdict::passed);
-    EXPECT_EQ(play(start + "clock n1 freezes\nwait 1s\n").findings.at(0).name, "exclusive_lease");
+    EXPECT_EQ(play(start + "clock n1 freezes\nwait 1s\n").findings.at(0).name(), "exclusive_lease");
 }
 
 TEST(CorrectRaft, IsNotBlamedForWhatTheRunnerDoes) {
@@ -146,7 +146,7 @@ TEST(Leases, LastLongerIfTheirClockSlowsDownAfterTheLastRenewal) {
         "c1 put x 1 -> ok\nlet old = leader\nclock old drift -50%\nisolate old\n"
         "await leader among all except old within 5s\nc1 put x 2 via leader -> ok\nwait 1s\n");
     ASSERT_EQ(result.verdict, Verdict::safety);
-    EXPECT_EQ(result.findings.front().name, "exclusive_lease");
+    EXPECT_EQ(result.findings.front().name(), "exclusive_lease");
 }
 
 // The audit reports any byte that stays after the last record.

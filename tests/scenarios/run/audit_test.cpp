@@ -21,7 +21,7 @@ RunResult run_with(const std::string& setup, const RunOptions& options = {}) {
 }
 
 std::string first_finding(const RunResult& result) {
-    return result.findings.empty() ? "" : result.findings.front().name;
+    return result.findings.empty() ? "" : result.findings.front().name();
 }
 
 // Runs servers that don't keep to their settings.
@@ -58,7 +58,7 @@ TEST(Audit, NoticesServersThatIgnoreASetting) {
 TEST(Audit, TellsTheMistakesOfOneRuleApart) {
     const RunResult result = run_with("mutation rotten_log_truncated\nraft audit on\n");
     ASSERT_FALSE(result.findings.empty());
-    EXPECT_TRUE(result.findings.front().signature.contains(": a server would start"));
+    EXPECT_TRUE(result.findings.front().aliases.signature.contains(": a server would start"));
 }
 
 TEST(Audit, NoticesABugOfRecoveryThatTheRunNeverTriggers) {
@@ -87,7 +87,7 @@ TEST(Audit, ComesAfterARealCheckThatTheRunBreaksLater) {
         "transfer leadership to new\nwait 1s\n";
     const RunResult result = run(parse(text, "test").value(), {});
     EXPECT_EQ(first_finding(result), "exclusive_lease");
-    EXPECT_TRUE(result.findings.back().name.starts_with("audit:"));
+    EXPECT_TRUE(result.findings.back().name().starts_with("audit:"));
 }
 
 }  // namespace

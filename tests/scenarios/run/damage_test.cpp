@@ -147,7 +147,8 @@ TEST(LostDisks, AreTheOnlyExcuseForNotStarting) {
         play("mutation failed_sync_ignored\nwait 1s\ndisk n1 fails sync once\n" + two_writes +
              "crash n1\n");
     ASSERT_EQ(result.verdict, Verdict::liveness);
-    EXPECT_EQ(result.findings.front().signature, "recovery: a server refused its own files");
+    EXPECT_EQ(result.findings.front().aliases.signature,
+              "recovery: a server refused its own files");
 }
 
 TEST(LostEntries, AreExplainedByTheFaultOfTheDisk) {

@@ -106,7 +106,7 @@ TEST(Elect, CountsAsNoFault) {
 std::string failure_of(const std::string& text) {
     const RunResult result = play(text);
     EXPECT_EQ(result.verdict, Verdict::liveness) << complaint(result);
-    EXPECT_EQ(result.findings.front().name, "elect");
+    EXPECT_EQ(result.findings.front().name(), "elect");
     const std::string sentence = complaint(result);
     return sentence.substr(0, sentence.find(", with '"));
 }

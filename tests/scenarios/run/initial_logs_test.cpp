@@ -46,7 +46,7 @@ TEST(InitialLogs, LetTheCheckersFindABug) {
     const RunResult result = run(scenario, {});
     EXPECT_EQ(result.verdict, Verdict::safety);
     ASSERT_FALSE(result.findings.empty());
-    EXPECT_EQ(result.findings.front().name, "leader_completeness");
+    EXPECT_EQ(result.findings.front().name(), "leader_completeness");
 }
 
 // A trace has no other record of the first disks than what the servers read from them.

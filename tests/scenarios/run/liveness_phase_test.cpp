@@ -152,7 +152,7 @@ TEST(LivenessPhase, StopsARemovedServerIfTheRaftLacksPreVoteDespiteTheScenario) 
         return kv::our_raft(settings);
     };
     const std::string text = "nodes 3\nwait 1s\nisolate n3\nremove n3\nwait 3s\n";
-    EXPECT_EQ(play(text, options).findings.at(0).name, "pre_vote_first");
+    EXPECT_EQ(play(text, options).findings.at(0).name(), "pre_vote_first");
     options.known = {"pre_vote_first"};
     const RunResult result = play(text, options);
     EXPECT_EQ(result.verdict, Verdict::passed);

@@ -63,7 +63,7 @@ TEST(Qualities, EachStepIsReportedOnceEvenIfLenient) {
 }
 
 TEST(Qualities, ASelectorThatMatchesNobodyStillEndsTheSteps) {
-    EXPECT_EQ(advise("ideally elect leader\n").findings.at(0).name, "selector");
+    EXPECT_EQ(advise("ideally elect leader\n").findings.at(0).name(), "selector");
 }
 
 TEST(Qualities, AMisplacedWordGetsOneErrorWithAHint) {

@@ -80,7 +80,7 @@ TEST(RunUntil, GoesOnAfterAViolationAndReportsIt) {
     EXPECT_EQ(result.verdict, Verdict::safety);
     EXPECT_EQ(result.figures.ended, Time{} + seconds(30));
     ASSERT_FALSE(result.findings.empty());
-    EXPECT_EQ(result.findings.front().name, "election_safety") << complaint(result);
+    EXPECT_EQ(result.findings.front().name(), "election_safety") << complaint(result);
     EXPECT_LT(result.findings.front().at, Time{} + seconds(20));
 }
 

@@ -84,7 +84,7 @@ TEST(Vacuity, SignaturesContainNoTimes) {
     const RunResult late = play("nodes 3\nawait converged within 5s\nwait 2s\n" + check);
     ASSERT_EQ(early.verdict, Verdict::vacuous);
     EXPECT_NE(complaint(early), complaint(late));
-    EXPECT_EQ(early.findings.front().signature, late.findings.front().signature);
+    EXPECT_EQ(early.findings.front().aliases.signature, late.findings.front().aliases.signature);
 }
 
 TEST(Vacuity, AProfileOfChaosMustHaveATurn) {

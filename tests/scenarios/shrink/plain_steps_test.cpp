@@ -130,7 +130,7 @@ TEST(PlainSteps, WriteEachOperationOfALoad) {
     EXPECT_EQ(static_cast<std::uint64_t>(operations), result.figures.operations);
     const RunResult again = run(*plain, {});
     ASSERT_FALSE(again.findings.empty()) << print(*plain);
-    EXPECT_EQ(again.findings.front().signature, result.findings.front().signature);
+    EXPECT_EQ(again.findings.front().aliases.signature, result.findings.front().aliases.signature);
 }
 
 TEST(PlainSteps, EndAFaultWhenItsChaosEnded) {

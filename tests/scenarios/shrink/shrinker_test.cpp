@@ -42,7 +42,7 @@ TEST(Shrinker, KeepsWhatACorrectRaftNeedsToPassTheFailedStep) {
     LocalExecutor executor;
     const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(original);
     ASSERT_TRUE(shrunk);
-    EXPECT_EQ(shrunk->finding.name, "await");
+    EXPECT_EQ(shrunk->finding.name(), "await");
     Scenario correct = shrunk->scenario;
     ASSERT_TRUE(drop_mutation(correct));
     EXPECT_EQ(run_alone(correct).verdict, Verdict::passed) << to_text(*shrunk);
@@ -78,7 +78,7 @@ class ShrinksABug : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(ShrinksABug, ToAtMostTenSteps) {
     const Scenario original = failing(GetParam());
-    const std::string signature = run_alone(original).findings.front().signature;
+    const std::string signature = run_alone(original).findings.front().aliases.signature;
     LocalExecutor executor;
     const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(original);
     ASSERT_TRUE(shrunk);
@@ -86,7 +86,7 @@ TEST_P(ShrinksABug, ToAtMostTenSteps) {
     EXPECT_LE(shrunk->scenario.steps.size(), 10U) << text;
     const RunResult result = run_alone(scenario_in(text));
     ASSERT_FALSE(result.findings.empty()) << text;
-    EXPECT_EQ(result.findings.front().signature, signature) << text;
+    EXPECT_EQ(result.findings.front().aliases.signature, signature) << text;
     EXPECT_EQ(gravest_of_failure(result).sentence, shrunk->finding.sentence) << text;
 }
 
@@ -242,7 +242,7 @@ TEST(Shrinker, ReturnsTheShortestScenarioSoFarIfInterrupted) {
         EXPECT_LE(shrunk->runs, runs);
         const RunResult result = run_alone(shrunk->scenario);
         ASSERT_FALSE(result.findings.empty()) << runs;
-        EXPECT_EQ(result.findings.front().signature, shrunk->finding.signature);
+        EXPECT_EQ(result.findings.front().aliases.signature, shrunk->finding.aliases.signature);
     }
 }
 

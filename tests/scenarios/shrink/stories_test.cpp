@@ -52,7 +52,7 @@ std::tuple<std::string, raft::Gravity, std::string, bool> failure_of(const Scena
     if (result.findings.empty()) return {};
     const Finding& finding = gravest_of_failure(result);
     return {finding.id, finding.gravity, first_hazard_in(result),
-            finding.name == "durability" && wrong_answer_in(result) != nullptr};
+            finding.name() == "durability" && wrong_answer_in(result) != nullptr};
 }
 
 // Returns the scenario with the first seed for which `is_wanted` accepts the result.

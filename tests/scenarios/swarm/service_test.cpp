@@ -21,7 +21,7 @@ Ids outcomes_of(const std::string& text) {
     for (scenario.setup.seed = 1; scenario.setup.seed <= 30; ++scenario.setup.seed) {
         const RunResult result = run_here(scenario, options);
         for (const Finding& finding : result.findings)
-            ids.insert(finding.where.line == 0 ? finding.id : finding.name);
+            ids.insert(finding.where.line == 0 ? finding.id : finding.name());
         for (const Finding& advice : result.advice) ids.insert("advice " + advice.id);
         for (const Exemption& exemption : result.exemptions) ids.insert("exempt " + exemption.id);
     }

@@ -25,7 +25,7 @@ RunOptions hasty_with(raft::Promise::Kind kind) {
 
 bool has_led_to(const RunResult& result, std::string_view check) {
     return std::ranges::any_of(result.excused, [&](const auto& excused) {
-        return excused.is_consequence && excused.finding.name == check;
+        return excused.is_consequence && excused.finding.name() == check;
     });
 }
 
@@ -75,7 +75,7 @@ TEST(Consequences, AreListedUnderTheirCause) {
 TEST(Consequences, DoNotIncludeTheHazardBehindAKnownHarm) {
     const RunResult result = demo_knowing("fig8_commit_old_term", "leader_completeness");
     ASSERT_FALSE(result.findings.empty());
-    EXPECT_EQ(result.findings.front().name, "commits_own_term_only");
+    EXPECT_EQ(result.findings.front().name(), "commits_own_term_only");
 }
 
 TEST(Consequences, OfALearnersPromiseDoNotIncludeWhatItsLeaderLoses) {
@@ -88,7 +88,7 @@ TEST(Consequences, OfALearnersPromiseDoNotIncludeWhatItsLeaderLoses) {
         options);
     EXPECT_FALSE(result.excused.empty());
     EXPECT_FALSE(has_led_to(result, "durability"));
-    EXPECT_EQ(result.findings.at(0).name, "durability");
+    EXPECT_EQ(result.findings.at(0).name(), "durability");
 }
 
 // Nobody crashes, so each early promise comes true, and only the planted bug can lose a write.
@@ -171,7 +171,7 @@ TEST(KnownStall, ExplainsTheTimeoutOfAnyStep) {
 TEST(KnownStall, ExplainsNeitherAnotherStallNorAWrongState) {
     const RunResult other = silent_knowing("await leader within 1s\n", {"recovery.no_reads"});
     ASSERT_EQ(other.findings.size(), 1U);
-    EXPECT_EQ(other.findings.front().name, "await");
+    EXPECT_EQ(other.findings.front().name(), "await");
     EXPECT_EQ(silent_knowing("expect leaders = 2\n", {"recovery"}).verdict, Verdict::expectation);
 }
 
@@ -179,7 +179,7 @@ TEST(KnownStall, DoesNotExplainATimeoutOfAClusterThatRecovers) {
     RunOptions options;
     options.known = {"recovery"};
     const RunResult result = play("nodes 3\ncrash n1 n2\nawait leader within 1s\n", options);
-    EXPECT_EQ(result.findings.at(0).name, "await");
+    EXPECT_EQ(result.findings.at(0).name(), "await");
 }
 
 // The servers elect and serve, but n1 gets no message.

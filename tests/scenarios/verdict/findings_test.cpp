@@ -31,7 +31,7 @@ bool has(const RunResult& result, std::string_view id) {
 
 TEST(OldSignature, OfAFailedCheckNamesTheFileOfEarlierReleases) {
     const auto signature_in = [](const char* file) {
-        return finding_of(CheckFailure(file, 1, "", "a < b"), Verdict::safety).signature;
+        return finding_of(CheckFailure(file, 1, "", "a < b"), Verdict::safety).aliases.signature;
     };
     EXPECT_EQ(signature_in("raft/core/log.cpp"), "invariant:raft/log.cpp");
     EXPECT_EQ(signature_in("raft/server/server.cpp"), "invariant:raft/server.cpp");
@@ -54,7 +54,7 @@ TEST(FindingId, DependsOnTheStepButNotOnItsLineOrTime) {
     const Finding first = first_finding("expect leaders = 2\n");
     EXPECT_EQ(first_finding("# later\nwait 1s\nexpect  leaders = 2\n").id, first.id);
     EXPECT_NE(first_finding("expect leaders = 3\n").id, first.id);
-    EXPECT_EQ(first.signature, "expect: expect leaders = 2");
+    EXPECT_EQ(first.aliases.signature, "expect: expect leaders = 2");
 }
 
 TEST(FindingId, OfAFailedCheckDependsOnlyOnItsCondition) {
@@ -64,11 +64,12 @@ TEST(FindingId, OfAFailedCheckDependsOnlyOnItsCondition) {
     const Finding moved = finding("kv/cluster/observers/offline.cpp", "too high", "a < b");
     EXPECT_EQ(moved.id, finding("sim/world/world.cpp", "reworded", "a < b").id);
     EXPECT_NE(moved.id, finding("kv/cluster/observers/offline.cpp", "too high", "a < c").id);
-    EXPECT_EQ(moved.signature, "check:kv/offline.cpp");
+    EXPECT_EQ(moved.aliases.signature, "check:kv/offline.cpp");
 }
 
 TEST(FindingId, IsTheSignatureOfANewCheck) {
-    EXPECT_EQ(make_finding(Verdict::safety, "small_steps.jump", "").signature, "small_steps.jump");
+    EXPECT_EQ(make_finding(Verdict::safety, "small_steps.jump", "").aliases.signature,
+              "small_steps.jump");
 }
 
 TEST(FindingId, IsWhatAReportPrints) {

@@ -15,7 +15,7 @@ RunResult failed_run(std::uint64_t seed, Verdict verdict, const std::string& id)
     result.seed = seed;
     result.verdict = verdict;
     result.findings = {make_finding(verdict, id, "in run " + std::to_string(seed))};
-    result.findings.front().signature = result.findings.front().sentence;
+    result.findings.front().aliases.signature = result.findings.front().sentence;
     return result;
 }
 

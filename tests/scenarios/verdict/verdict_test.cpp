@@ -55,14 +55,14 @@ TEST(Run, LivenessWhenTheClusterDoesNotRecover) {
     // With 99% loss, there is no leader within the bound.
     const RunResult result = play("nodes 3\nnetwork loss 99%\nwait 1s\n");
     EXPECT_EQ(result.verdict, Verdict::liveness);
-    EXPECT_EQ(result.findings.front().name, "recovery");
+    EXPECT_EQ(result.findings.front().name(), "recovery");
     EXPECT_TRUE(complaint(result).contains("elected a leader: n1 ")) << complaint(result);
 }
 
 TEST(Run, LivenessWhenTheStepsExceedTheLimit) {
     const RunResult result = play("nodes 3\nlimit 1s\nwait 5s\n");
     EXPECT_EQ(result.verdict, Verdict::liveness);
-    EXPECT_EQ(result.findings.front().name, "limit");
+    EXPECT_EQ(result.findings.front().name(), "limit");
     EXPECT_EQ(result.figures.ended, Time{1'000'000});
 }
 
@@ -77,7 +77,7 @@ TEST(Run, ExpectationWhenAnOutcomeDiffers) {
 TEST(Run, ExpectationWhenAnExpectDoesNotHold) {
     const RunResult result = play("nodes 3\nawait leader within 2s\nexpect leaders = 2\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);
-    EXPECT_EQ(result.findings.front().name, "expect");
+    EXPECT_EQ(result.findings.front().name(), "expect");
 }
 
 TEST(Run, ExpectationWhenASelectorMatchesNothing) {
@@ -97,7 +97,7 @@ TEST(Run, ExpectationWhenRestartingANodeThatIsUp) {
 TEST(Run, ExpectationWhenAtIsInThePast) {
     const RunResult result = play("nodes 3\nwait 1s\nat 500ms\n");
     EXPECT_EQ(result.verdict, Verdict::expectation);
-    EXPECT_EQ(result.findings.front().name, "at");
+    EXPECT_EQ(result.findings.front().name(), "at");
     EXPECT_TRUE(complaint(result).contains("1.000s"));
 }
 
@@ -108,17 +108,17 @@ TEST(Run, ExpectationWhenAnAlwaysOrNeverIsViolated) {
     const RunResult broken =
         play("nodes 3\nawait leader as old within 2s\nalways old is leader\ncrash old\nwait 1s\n");
     EXPECT_EQ(broken.verdict, Verdict::expectation);
-    EXPECT_EQ(broken.findings.front().name, "always");
+    EXPECT_EQ(broken.findings.front().name(), "always");
     const RunResult never = play("nodes 3\nnever leader for 3s\n");
     EXPECT_EQ(never.verdict, Verdict::expectation);
-    EXPECT_EQ(never.findings.front().name, "never");
+    EXPECT_EQ(never.findings.front().name(), "never");
 }
 
 TEST(Run, VacuousWhenAFaultStepNeverTakesEffect) {
     const RunResult result = play(
         "nodes 3\nawait leader within 2s\ndrop install_snapshot from n1 to n2 for 1s\nwait 2s\n");
     EXPECT_EQ(result.verdict, Verdict::vacuous);
-    EXPECT_EQ(result.findings.front().name, "vacuity_check");
+    EXPECT_EQ(result.findings.front().name(), "vacuity_check");
     EXPECT_TRUE(complaint(result).contains("'drop install_snapshot from n1 to n2 for 1s'"))
         << complaint(result);
 }
@@ -229,7 +229,7 @@ TEST(Run, UndecidedWhenTheSearchBudgetRunsOut) {
     text.insert(text.find(put), put);
     EXPECT_EQ(play(text).verdict, Verdict::not_linearizable);
     const RunResult result = play(text, options);
-    EXPECT_EQ(result.findings.at(0).name, "read_covers_writes");  // that needs no search
+    EXPECT_EQ(result.findings.at(0).name(), "read_covers_writes");  // that needs no search
     EXPECT_EQ(result.findings.back().verdict, Verdict::undecided) << complaint(result);
 }
 
@@ -238,7 +238,7 @@ TEST(Run, WarnsOfAnUnobservedViolationAndFailsIfStrict) {
     std::string text = stale_read;
     const std::string put = "c2 put x 2 via new";
     text.replace(text.find(put), put.size(), "c2 put x 1 via new");
-    EXPECT_EQ(play(text).findings.at(0).name, "read_covers_writes");
+    EXPECT_EQ(play(text).findings.at(0).name(), "read_covers_writes");
     RunOptions knowing;
     knowing.known = {"read_covers_writes"};
     const RunResult result = play(text, knowing);
@@ -250,14 +250,14 @@ TEST(Run, WarnsOfAnUnobservedViolationAndFailsIfStrict) {
     options.strict = true;
     const RunResult strict = play(text, options);
     EXPECT_EQ(strict.verdict, Verdict::safety);
-    EXPECT_EQ(strict.findings.front().name, "unobserved_violation");
+    EXPECT_EQ(strict.findings.front().name(), "unobserved_violation");
 }
 
 TEST(Run, UndecidedWhenTooManyMessagesAreInFlight) {
     const RunResult result = play(
         "nodes 63\nraft election 2ms..4ms heartbeat 1ms\nhold any from all to all\nwait 500s\n");
     EXPECT_EQ(result.verdict, Verdict::undecided) << complaint(result);
-    EXPECT_EQ(result.findings.front().name, "flood");
+    EXPECT_EQ(result.findings.front().name(), "flood");
 }
 
 TEST(Run, UndecidedWhenTimeDoesNotAdvance) {
@@ -265,7 +265,7 @@ TEST(Run, UndecidedWhenTimeDoesNotAdvance) {
         "nodes 3\nnetwork latency 0ms\ndisk sync 0ms\n"
         "load c1 get 100% on 1 keys every 0ms for 300ms\nwait 1s\n");
     EXPECT_EQ(result.verdict, Verdict::undecided) << complaint(result);
-    EXPECT_EQ(result.findings.front().name, "time");
+    EXPECT_EQ(result.findings.front().name(), "time");
 }
 
 TEST(Run, UndecidedWhenItHasTooManyEvents) {
@@ -273,7 +273,7 @@ TEST(Run, UndecidedWhenItHasTooManyEvents) {
     options.max_events = 1'000;
     const RunResult result = play("nodes 3\nwait 500s\n", options);
     EXPECT_EQ(result.verdict, Verdict::undecided) << complaint(result);
-    EXPECT_EQ(result.findings.front().name, "events");
+    EXPECT_EQ(result.findings.front().name(), "events");
     EXPECT_GE(result.figures.records, 1'000U);
     EXPECT_LT(result.figures.records, 1'100U);
     EXPECT_TRUE(complaint(result).contains("--max-events")) << complaint(result);
@@ -285,7 +285,7 @@ TEST(Run, AViolationCountsEvenIfTheEventsRunOut) {
     options.max_events = 10'000;
     const RunResult result = play(text, options);
     EXPECT_EQ(result.verdict, Verdict::not_linearizable) << complaint(result);
-    EXPECT_EQ(result.findings.back().name, "events");
+    EXPECT_EQ(result.findings.back().name(), "events");
 }
 
 TEST(Run, VacuousWhenChaosIsInert) {

@@ -25,7 +25,7 @@ TEST(Verdicts, AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise) {
     const std::string text = "ideally await leader within 1ms\nc1 put x 1 -> ok\n";
     EXPECT_EQ(play(text).verdict, Verdict::liveness);
     EXPECT_EQ(as_a_guest(text).verdict, Verdict::passed);
-    EXPECT_EQ(as_a_guest(text).advice.at(0).name, "await");
+    EXPECT_EQ(as_a_guest(text).advice.at(0).name(), "await");
     EXPECT_EQ(as_a_guest(text + "c1 get x -> 99\n").verdict, Verdict::expectation);
 }
 
@@ -95,7 +95,7 @@ TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
         ++options.seed;
     const RunResult result = run_as(declaring(usual | WW_LEARNERS_NEVER_STAND), scenario, options);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(result.advice.at(0).name, "recovery");
+    EXPECT_EQ(result.advice.at(0).name(), "recovery");
 }
 
 TEST(Verdicts, WhatFollowsFromAKnownFindingIsNamed) {

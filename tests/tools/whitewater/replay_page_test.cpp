@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/trace/files/binary.hpp"
 
@@ -30,10 +31,8 @@ Bytes trace_with(const std::string& text) {
 scenarios::ReplayReport report_with(const std::string& text) {
     scenarios::ReplayReport report;
     report.verdict = scenarios::Verdict::safety;
-    scenarios::Finding finding;
-    finding.verdict = scenarios::Verdict::safety;
-    finding.name = "election_safety";
-    finding.sentence = text;
+    scenarios::Finding finding =
+        scenarios::make_finding(scenarios::Verdict::safety, "election_safety", text);
     finding.at = Time{1500};
     finding.event = 1;
     report.findings.push_back(finding);

@@ -38,9 +38,6 @@ constexpr std::uint64_t other_seeds_to_try = 500;
 constexpr std::uint64_t enough_long_runs = 100;
 constexpr std::uint64_t enough_events = 2'000'000;
 
-// The ID of a run that differs from the one in which a test's property has failed.
-constexpr const char* undecided_property = "property.undecided";
-
 std::string name_with_exit(const std::string& id, const std::string& exit_path) {
     return exit_path.empty() ? id : fmt::format("{} through {}", id, exit_path);
 }
@@ -144,7 +141,7 @@ class Replay {
             result.findings.front().where = {};  // a property has no line of the scenario
         } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
             result.findings = {scenarios::make_finding(
-                Verdict::undecided, undecided_property,
+                Verdict::undecided, "property.undecided",
                 "the run has changed, so only its test can tell whether the property holds")};
         }
         result.verdict = result.findings.front().verdict;
@@ -162,8 +159,8 @@ class Replay {
         std::vector<scenarios::Finding> findings = result.findings;
         // An exit through other functions has the same ID, but is another bug.
         std::erase_if(findings, [&saved](const scenarios::Finding& finding) {
-            return !saved.finding.exit_path.empty() && !finding.exit_path.empty() &&
-                   finding.exit_path != saved.finding.exit_path;
+            return !saved.finding.crash.exit_path.empty() && !finding.crash.exit_path.empty() &&
+                   finding.crash.exit_path != saved.finding.crash.exit_path;
         });
         if (std::ranges::any_of(findings, is_symptom)) return true;
         return !findings.empty() && findings.front().is_stored_as(saved.finding.id);
@@ -173,8 +170,9 @@ class Replay {
     // or that would set the verdict. Once the vote is fixed, the crash must count again. Returns
     // true if that changes the options. A delay stays known, because it counts only against a base.
     bool forget_undeclared() {
-        std::erase_if(options_.undeclared,
-                      [](const std::string& id) { return raft::check_in(id) == "calm"; });
+        std::erase_if(options_.undeclared, [](const std::string& id) {
+            return scenarios::finding_kind(id).is(scenarios::Family::calm);
+        });
         for (const std::string& id : options_.undeclared) options_.known.erase(id);
         return !std::exchange(options_.undeclared, {}).empty();
     }
@@ -199,7 +197,7 @@ class Replay {
     bool is_excused(const RunResult& result) const {
         const auto is_saved = [this](const scenarios::Finding& finding) {
             return finding.id == failure_.saved.finding.id ||
-                   finding.signature == failure_.saved.finding.id;
+                   finding.aliases.signature == failure_.saved.finding.id;
         };
         for (const scenarios::ExcusedFinding& excused : result.excused)
             if (is_saved(excused.finding)) return true;
@@ -320,19 +318,20 @@ class Replay {
         RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
-        if (has_failed && result.findings.front().signature == failure_.saved.finding.id)
-            printed.findings.front().signature = failure_.saved.finding.id;
+        if (has_failed && result.findings.front().aliases.signature == failure_.saved.finding.id)
+            printed.findings.front().aliases.signature = failure_.saved.finding.id;
         if (has_failed)
             files.print_failure(0, printed, command);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
-        const bool is_another = has_failed && !has_saved_failure(result) &&
-                                result.findings.front().id != undecided_property;
+        const bool is_another =
+            has_failed && !has_saved_failure(result) &&
+            !result.findings.front().kind.is(scenarios::Variant::undecided_property);
         if (has_failed && is_gone_)
             print_wrapped(printable_lines(fmt::format(
                 "{} is gone; the next failure is {}\n",
-                name_with_exit(failure_.saved.finding.id, failure_.saved.finding.exit_path),
-                name_with_exit(result.findings[0].id, result.findings[0].exit_path))));
+                name_with_exit(failure_.saved.finding.id, failure_.saved.finding.crash.exit_path),
+                name_with_exit(result.findings[0].id, result.findings[0].crash.exit_path))));
         else if (is_another && !failure_.saved.finding.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.finding.id);
         if (has_failed && options_.verbose && !options_.explain && !failure_.saved.is_of_property())

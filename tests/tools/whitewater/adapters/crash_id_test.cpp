@@ -21,7 +21,7 @@ TEST(CrashId, HasTheClassIfTheStandardLibraryOfCppGaveTheReason) {
     failure.frames = {"mine::Log::get", "mine::Raft::step"};
     const Finding finding = finding_of(failure);
     EXPECT_EQ(finding.id, "failure.std_out_of_range_map_at_in_log_get");
-    EXPECT_TRUE(finding.old_id.ends_with(" failure.std_out_of_range_map_at_in_get"));
+    EXPECT_EQ(finding.aliases.former_ids.back(), "failure.std_out_of_range_map_at_in_get");
 }
 
 TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
@@ -91,7 +91,8 @@ TEST(CrashId, IgnoresAReportThatOtherWordsFollow) {
         EXPECT_TRUE(id.contains("slow")) << id;
         const Finding later = exit_after(report + "FATAL bad checksum\n");
         EXPECT_EQ(later.id, "exit.fatal_bad_checksum");
-        EXPECT_TRUE(later.old_id.starts_with("exit.program " + id)) << later.old_id;
+        EXPECT_EQ(later.aliases.former_ids.at(0), "exit.program");
+        EXPECT_TRUE(later.aliases.former_ids.at(1).starts_with(id)) << id;
     }
 }
 
@@ -123,7 +124,8 @@ TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
          "error_gap_in_js_7_1"}};
     for (const Case& crash : cases) {
         EXPECT_EQ(exit_after(crash.text).id, "exit." + crash.id);
-        EXPECT_EQ(exit_after(crash.text).old_id, "exit.program exit." + crash.old_id);
+        EXPECT_EQ(exit_after(crash.text).aliases.former_ids,
+                  (std::vector<std::string>{"exit.program", "exit." + crash.old_id}));
     }
 }
 
@@ -147,7 +149,7 @@ TEST(CrashId, OfAPanicThatTheKitHasRecoveredKeepsTheIdWithoutThatRemark) {
     const Finding finding = finding_of(raft::ConsensusFailure{
         "exit", "", text, "program", {}, "panic", {"main.must", "main.load"}});
     EXPECT_EQ(finding.id, "exit.panic_gap_in_load");
-    EXPECT_TRUE(finding.old_id.ends_with(" exit.panic_gap_in_must")) << finding.old_id;
+    EXPECT_EQ(finding.aliases.former_ids.back(), "exit.panic_gap_in_must");
 }
 
 }  // namespace

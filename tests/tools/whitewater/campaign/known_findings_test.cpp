@@ -20,7 +20,7 @@ TEST(KnownFindings, DoNotHideOthers) {
     sim::Trace trace;
     const scenarios::RunResult all = run_ignoring({}, trace);
     ASSERT_FALSE(all.findings.empty());
-    const std::string first = all.findings.front().signature;
+    const std::string first = all.findings.front().aliases.signature;
 
     sim::Trace again;
     const scenarios::RunResult rest = run_ignoring({first}, again);

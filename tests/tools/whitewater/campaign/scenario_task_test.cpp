@@ -96,10 +96,11 @@ TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
         for (const RunResult& result : all)
             EXPECT_EQ(result.verdict, result.seed == 2 ? Verdict::safety : Verdict::passed);
         const scenarios::Finding& finding = all[1].findings.at(0);
-        EXPECT_EQ(finding.name, "crash");
+        EXPECT_EQ(finding.name(), "crash");
         EXPECT_EQ(finding.id, "crash.sigsegv_in_input");
         EXPECT_EQ(finding.servers.size(), 1U);
-        EXPECT_EQ(finding.signature, "crash while a server handled an input: Segmentation fault");
+        EXPECT_EQ(finding.aliases.signature,
+                  "crash while a server handled an input: Segmentation fault");
         EXPECT_TRUE(finding.sentence.contains("while n")) << finding.sentence;
         EXPECT_GT(finding.event, 0U);
         EXPECT_GT(finding.at, Time{});

@@ -108,7 +108,8 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
     EXPECT_EQ(summary.expected_bugs_of(listed).size(), 1U);
     EXPECT_TRUE(summary.expected_bugs_of(add(2, {})).empty());
     scenarios::FailedRun worse = listed;
-    worse.finding.id = "exactly_once.executed_again";
+    worse.finding = scenarios::make_finding(scenarios::Verdict::safety,
+                                            "exactly_once.executed_again", "It broke.");
     EXPECT_TRUE(summary.expected_bugs_of(worse).empty());
 
     WorkerVariants::Setup no_base;

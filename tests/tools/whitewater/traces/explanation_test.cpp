@@ -68,7 +68,7 @@ TEST(FindingOfHeader, FollowsFromTheVerdictOfAnOldTrace) {
     const auto finding = scenarios::finding_of_header(trace);
     ASSERT_TRUE(finding.has_value());
     EXPECT_EQ(finding->verdict, scenarios::Verdict::expectation);
-    EXPECT_EQ(finding->name, "expect");
+    EXPECT_EQ(finding->name(), "expect");
     EXPECT_EQ(finding->sentence, "leaders = 2, but there is 1: n3");
     EXPECT_EQ(finding->event, 4U);
     EXPECT_EQ(finding->at, Time{6'000});

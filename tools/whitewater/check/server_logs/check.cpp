@@ -133,7 +133,7 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     const Verdict verdict = verdict_of(logs, judged);
     print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), subject);
     for (const scenarios::Finding& finding : scenarios::findings_of(judged.findings))
-        print_out("  safety: {}: {}{}\n", finding.name, printable(finding.sentence),
+        print_out("  safety: {}: {}{}\n", finding.name(), printable(finding.sentence),
                   gravity_and_event(finding));
     if (logs.events.empty() && logs.lines.count == 0)
         return print_out("  {} empty: no operations of clients, and no events of servers\n",

@@ -33,7 +33,7 @@ Verdict verdict_of(const scenarios::Judgement& judged) {
 // Returns true if the checkers have just found a violation of the same check, whether or not it
 // counts with the present options.
 bool was_found_again(const Finding& reported, const scenarios::Judgement& judged) {
-    const auto is_same = [&](const Finding& found) { return found.name == reported.name; };
+    const auto is_same = [&](const Finding& found) { return found.name() == reported.name(); };
     return std::ranges::any_of(judged.findings, is_same) ||
            std::ranges::any_of(judged.advice, is_same) ||
            std::ranges::any_of(judged.excused,
@@ -110,7 +110,7 @@ void print_text(const sim::Trace& trace, const std::string& file,
         print_out("FAILED  {}  {}\n", file, run);
         // Leave out a finding's sentence if a step of the explanation below states it.
         for (const Finding& finding : scenarios::distinct_findings(judged.findings))
-            print_out("  {}: {}{}{}\n", name_of(finding.verdict), printable(finding.name),
+            print_out("  {}: {}{}{}\n", name_of(finding.verdict), printable(finding.name()),
                       scenarios::is_told(finding, judged.explanation)
                           ? ""
                           : ": " + printable(finding.sentence),

@@ -36,7 +36,7 @@ constexpr std::uint64_t events_of_calm_runs = 1'000'000;
 constexpr std::uint64_t events_to_compare_calm_runs = 1'000'000;
 
 bool is_calm_id(const std::string& id) {
-    return raft::check_in(id) == "calm";
+    return scenarios::finding_kind(id).is(scenarios::Family::calm);
 }
 
 bool waits_for_timer(const RunResult& pilot) {

@@ -165,7 +165,7 @@ std::set<std::string> ChangeSummary::likely_harm() const {
         // The failure's other findings are known only by their IDs, so use the gravity of their
         // checks. An ID that belongs to no check of Raft, such as a crash, counts as harm.
         for (const std::string& id : ids_of(failure)) {
-            const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
+            const std::optional<raft::Check> check = scenarios::finding_kind(id).check;
             const bool is_harm = !check || check_row(*check).gravity == raft::Gravity::harm;
             if (is_harm && id != failure.finding.id) harm.insert(id);
         }
