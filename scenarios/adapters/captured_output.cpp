@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <system_error>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -66,4 +66,4 @@ void CapturedOutput::trim() const {
                     middle);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 class CapturedOutput {
   public:
@@ -34,4 +34,4 @@ class CapturedOutput {
     int file_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -14,7 +14,7 @@
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -100,4 +100,4 @@ void Child::report_end() {
     throw raft::ConsensusFailure(std::move(failure));
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -10,7 +10,7 @@
 #include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // The fields of ww_crash.
 struct ToldCrash {
@@ -62,4 +62,4 @@ class Child {
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -12,7 +12,7 @@
 
 #include "raft/guest/adapter.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -85,4 +85,4 @@ Result<const ww_raft*> load_shared_object_apart(const std::string& file) {
     return adapter_in(dlmopen(its_namespace, path_for_loader(file).c_str(), RTLD_NOW), file);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -6,7 +6,7 @@
 #include "raft/guest/whitewater.h"
 #include "sim/base/result.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // Tells an adapter that is a shared object from one that is a program.
 inline bool is_shared_object(const std::string& file) {
@@ -19,4 +19,4 @@ Result<const ww_raft*> load_shared_object(const std::string& file);
 // it shares nothing with another version of itself in this process.
 Result<const ww_raft*> load_shared_object_apart(const std::string& file);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -10,8 +10,9 @@
 #include "scenarios/rafts/build/coverage.hpp"
 #include "scenarios/rafts/guest.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::Verdict;
 
@@ -23,7 +24,7 @@ bool counts_statements(const SimulationOptions& options) {
 }
 
 // Returns the task of `runs`, which also saves its coverage in the folder `counters` if it can.
-programs::WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
+workers::WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
     // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
@@ -31,10 +32,10 @@ programs::WorkerTask with_coverage(const Runs& runs, const std::string& counters
     return saving_coverage(runs.task(), runs.options().guest, counters);
 }
 
-void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& digest) {
+void add_coverage(const rafts::Guest& guest, const CampaignFolder& folder, Digest& digest) {
     const Result<std::string> text =
-        report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
-    if (!text) return print_unwritten("--coverage: " + text.errors().front().message);
+        rafts::report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
+    if (!text) return tools::print_unwritten("--coverage: " + text.errors().front().message);
     for (const std::string_view line : lines_of(*text)) digest.notes.emplace_back(line);
 }
 
@@ -54,18 +55,19 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     Summary& summary = pipeline.summary();
     summary.expect_bugs(bugs_of_unchanged_release(plan));
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
 
     ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::each_id);
-    const programs::WorkerTask task =
+    const workers::WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task)) return *code;
     const std::string resume_command =
         "whitewater explore --resume " + shell_word(folder.path()) + options.raft_option;
     if (pipeline.store().unshrunk() > 0 && search.is_complete())
-        print_err("{} before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
-                  options.is_interrupted() ? "interrupted" : "time ran out",
-                  pipeline.store().unshrunk(), resume_command);
+        tools::print_err(
+            "{} before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
+            options.is_interrupted() ? "interrupted" : "time ran out", pipeline.store().unshrunk(),
+            resume_command);
     if (!search.is_complete())
         summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
                                "continue with --resume");
@@ -77,9 +79,9 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (options.has_coverage && counts_statements(options))
         add_coverage(*options.guest, folder, digest);
     if (options.has_coverage) digest.notes.push_back(search.situations().text());
-    write_file(folder.report_file(), to_text(digest, Length::complete));
+    host::write_file(folder.report_file(), tools::to_text(digest, Length::complete));
     folder.write_times(summary.times());
     return pipeline.finish(digest, options);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

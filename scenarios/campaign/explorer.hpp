@@ -5,7 +5,7 @@
 
 #include "scenarios/campaign/summarize/summary.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 struct ExploreOptions : SimulationOptions {
     bool shrinks = true;
@@ -17,4 +17,4 @@ struct ExploreOptions : SimulationOptions {
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

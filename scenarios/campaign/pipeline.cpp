@@ -3,7 +3,7 @@
 
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::FailedRun;
 
@@ -93,7 +93,7 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
 void Pipeline::search_harm(std::vector<ListedFailure>& entries,
                            const std::function<bool()>& has_time) {
     constexpr Duration latest_start = seconds(30);
-    const Stopwatch watch;
+    const tools::Stopwatch watch;
     for (ListedFailure& entry : entries) {
         if (!has_time() || watch.elapsed() > latest_start) return;
         if (!entry.fails() || entry.folder.empty() ||
@@ -147,14 +147,14 @@ void Pipeline::write_page() {
     if (options_.page) options_.page->write(summary_.page(summary_.digest(running), running));
 }
 
-int Pipeline::finish(const Digest& digest, const DigestOptions& options) {
+int Pipeline::finish(const Digest& digest, const tools::DigestOptions& options) {
     store_.remove_unlisted(digest);
     line_.clear();
     options_.page->write(summary_.page(digest, Summary::Stage::ended));
     options_.page->announce();
     const int code = summary_.finish();
-    publish(digest, options);
+    tools::publish(digest, options);
     return code;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -15,7 +15,7 @@
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 struct PipelineOptions {
     SaveOptions saving{};
@@ -52,7 +52,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
         std::function<void(const std::vector<FoundCause>&, std::vector<ListedFailure>&)>;
     Digest summarize(const std::function<bool()>& has_time, const Amendment& amend = {});
     // Writes the summary in each of its forms, including the page, and returns the exit code.
-    int finish(const Digest& digest, const DigestOptions& options);
+    int finish(const Digest& digest, const tools::DigestOptions& options);
     // Writes the page of the unfinished campaign.
     void write_page();
 
@@ -60,7 +60,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     scenarios::FailureClassifier& classifier() { return classifier_; }
     FailureStore& store() { return store_; }
     Summary& summary() { return summary_; }
-    ProgressLine& line() { return line_; }
+    tools::ProgressLine& line() { return line_; }
 
   private:
     WorkerVariants::Setup setup_of_variants();
@@ -74,7 +74,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
 
     const RunSource& source_;
     PipelineOptions options_;
-    ProgressLine line_;
+    tools::ProgressLine line_;
     Summary summary_;
     WorkerVariants variants_{setup_of_variants(), line_};
     scenarios::FailureClassifier classifier_{variants_};
@@ -83,4 +83,4 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     std::uint64_t runs_ = 0;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

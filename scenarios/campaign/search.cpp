@@ -4,7 +4,7 @@
 #include "scenarios/campaign/runs/engine.hpp"
 #include "scenarios/host/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -25,11 +25,11 @@ constexpr Duration shrink_grace_period = seconds(20);
 // Counts the runs that the folder has logged, saves their failures, and then executes the rest of
 // the plan. So a resumed search ends like one that never stopped. The workers get positions in
 // the plan in place of seeds. Returns an exit code only if the folder can't be read.
-std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observer observe) {
+std::optional<int> ResumableSearch::run(const workers::WorkerTask& task, Observer observe) {
     observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
-    if (!earlier) return report_errors(earlier.errors());
+    if (!earlier) return host::report_errors(earlier.errors());
     folder_.begin(plan_);
     at_start_ = progress_ = *earlier;
     pipeline_.save_and_announce(nullptr);
@@ -37,8 +37,9 @@ std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observ
     watch_ = {};  // finishing the earlier failures doesn't count toward the time of --for
     if (is_complete() || options_.is_interrupted()) return std::nullopt;
 
-    print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
-              plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
+    tools::print_err("exploring from seed {}{}; the results go to {}\n",
+                     plan_.at(progress_.runs).seed,
+                     plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
     pipeline_.write_page();
     CampaignRequest request{{{0, progress_.runs, plan_.size() - 1}},
                             task,
@@ -114,17 +115,18 @@ void ResumableSearch::show_progress() {
     }
     if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
     last_log_line_ = passed;
-    const double share_of_time = plan_.lasting ? fraction_of(elapsed().us, plan_.lasting->us) : 0;
+    const double share_of_time =
+        plan_.lasting ? tools::fraction_of(elapsed().us, plan_.lasting->us) : 0;
     const double done =
-        std::min(std::max(share_of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
+        std::min(std::max(share_of_time, tools::fraction_of(progress_.runs, plan_.size())), 1.0);
     // The speed counts only this process's runs. The added microsecond avoids a division by zero.
     const std::string speed = fmt::format(
-        "{:.0f} runs/s", 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
+        "{:.0f} runs/s", 1e6 * tools::fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
     const Summary& summary = pipeline_.summary();
     if (is_on_terminal_)
         pipeline_.line().show({elapsed(), done, progress_.runs, summary.total().failed, speed});
     else
-        print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
+        tools::print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -8,7 +8,7 @@
 #include "scenarios/campaign/pipeline.hpp"
 #include "scenarios/campaign/runs/situations.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 class ResumableSearch {
   public:
@@ -27,7 +27,7 @@ class ResumableSearch {
     // `task` is Runs::task(), or a wrapper of it. `observe` sees each run before the pipeline does.
     // Returns an exit code if the folder can't be read.
     using Observer = std::function<void(const RunRecord&)>;
-    std::optional<int> run(const programs::WorkerTask& task, Observer observe = {});
+    std::optional<int> run(const workers::WorkerTask& task, Observer observe = {});
 
     bool is_complete() const { return progress_.is_complete(plan_) || pipeline_.has_failed_fast(); }
     bool has_time_to_shrink() const;
@@ -50,10 +50,10 @@ class ResumableSearch {
     SituationGrowth situations_;
     ShardProgress progress_;
     ShardProgress at_start_;
-    Stopwatch watch_;
+    tools::Stopwatch watch_;
     Duration last_log_line_;  // when progress was last printed, by `watch_`
     Duration last_page_;
-    bool is_on_terminal_ = ProgressLine::is_visible();
+    bool is_on_terminal_ = tools::ProgressLine::is_visible();
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <functional>
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Each function returns and sets errno like the system call of that name, which is its default.
 struct FileCalls {
@@ -24,4 +24,4 @@ inline FileCalls& file_calls() {
     return calls;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

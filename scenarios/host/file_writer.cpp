@@ -17,7 +17,7 @@
 
 #include "scenarios/host/file_calls.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace {
 
@@ -235,4 +235,4 @@ bool HeldSignals::will_end_program() const {
     });
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Removes the temporary files that killed processes have left in the folder and below it.
 void remove_abandoned_files(const std::filesystem::path& folder);
@@ -78,4 +78,4 @@ std::filesystem::path end_of_links(std::filesystem::path path);
 // -1 for other names.
 int descriptor_named(std::filesystem::path path);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

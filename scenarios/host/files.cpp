@@ -15,7 +15,7 @@
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 std::uint64_t known_size_of(const std::string& name) {
     std::error_code is_unknown;
@@ -47,15 +47,15 @@ bool write_file(const std::string& name, std::string_view contents) {
     FileWriter file(name);
     file.write(contents);
     const std::string problem = file.commit();
-    if (!problem.empty()) print_unwritten(problem);
+    if (!problem.empty()) tools::print_unwritten(problem);
     return problem.empty();
 }
 
 void print_diagnostic(const Diagnostic& diagnostic) {
     const std::string text = to_text(diagnostic);
     const std::size_t end = text.find('\n') + 1;
-    print_err_wrapped(text.substr(0, end));
-    print_err_lines(text.substr(end));  // carets must stay below what they point at
+    tools::print_err_wrapped(text.substr(0, end));
+    tools::print_err_lines(text.substr(end));  // carets must stay below what they point at
 }
 
 int report_errors(const std::vector<Diagnostic>& diagnostics) {
@@ -63,4 +63,4 @@ int report_errors(const std::vector<Diagnostic>& diagnostics) {
     return scenarios::exit_code(scenarios::Verdict::usage);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

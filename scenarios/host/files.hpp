@@ -11,7 +11,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Returns the contents of a file, or an error that names it.
 // Stops reading soon after `most` bytes, so that a file without an end does no harm.
@@ -35,4 +35,4 @@ void print_diagnostic(const Diagnostic& diagnostic);
 // Prints the errors to stderr and returns the exit code for bad input (2).
 int report_errors(const std::vector<Diagnostic>& diagnostics);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -12,7 +12,7 @@
 #include "scenarios/host/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace fs = std::filesystem;
 
@@ -87,11 +87,11 @@ Result<std::vector<std::string>> files_below(const std::string& folder,
         const bool is_folder = fs::is_directory(path, ignored);
         if (!is_folder && fs::path(path).extension() != extension) continue;
         if (is_system_junk(path))
-            print_err("skipped {}: the system or an editor made it\n", path);
+            tools::print_err("skipped {}: the system or an editor made it\n", path);
         else if (!is_folder)
             files.push_back(path);
         else if (fs::is_symlink(path, ignored))  // it may lead in a circle
-            print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
+            tools::print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
         else if (const Result<std::vector<std::string>> below = files_below(path, extension))
             files.append_range(*below);
         else
@@ -135,4 +135,4 @@ void remove_at_once(const std::filesystem::path& folder) {
     std::filesystem::remove_all(hidden, ignored);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

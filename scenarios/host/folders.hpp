@@ -9,7 +9,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Returns a folder of share/whitewater: the one beside the program, or that of the configured
 // prefix. The first also works if the installed files were moved, and in a build.
@@ -40,4 +40,4 @@ Result<std::vector<std::string>> files_in_folder(const std::string& folder);
 // folder that can't be removed stays.
 void remove_at_once(const std::filesystem::path& folder);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -12,7 +12,7 @@
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace {
 
@@ -141,4 +141,4 @@ Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
     return input;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -7,7 +7,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // The largest recording. For a gzip file, the limit also applies to the unpacked size.
 inline constexpr std::uint64_t max_input_bytes = std::uint64_t{1} << 30;
@@ -25,4 +25,4 @@ Result<Bytes> read_input(const std::string& name);
 // Unpacks and converts bytes that were already read, as read_input() does.
 Result<Bytes> decoded_input(Bytes bytes, const std::string& name);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

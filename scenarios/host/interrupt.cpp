@@ -8,7 +8,7 @@
 
 #include "scenarios/verdict/findings/verdict.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace {
 
@@ -54,4 +54,4 @@ bool is_grace_over() {
     return since != 0 && Clock::now().time_since_epoch().count() - since >= grace.count();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -1,7 +1,7 @@
 // Lets a command end in order after Ctrl-C, with everything that it has found so far.
 #pragma once
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Makes a request to terminate end the program at once, with the exit code of an interrupt. That
 // suits the time before a command has anything to save, such as during a build.
@@ -20,4 +20,4 @@ bool request_stop();
 // a single stalled run can take minutes.
 bool is_grace_over();
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -16,7 +16,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace fs = std::filesystem;
 
@@ -161,4 +161,4 @@ Words paths_of(const std::vector<ScenarioFile>& files) {
     return paths;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -9,7 +9,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // A paragraph for the help of each command that takes scenarios.
 inline constexpr std::string_view about_names =
@@ -41,4 +41,4 @@ std::string field_of_comment(std::string_view scenario, std::string_view name);
 
 Words paths_of(const std::vector<ScenarioFile>& files);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

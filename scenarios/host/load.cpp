@@ -9,7 +9,7 @@
 #include "scenarios/run/setup/overrides.hpp"
 #include "sim/trace/files/file.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 using scenarios::Scenario;
 
@@ -51,4 +51,4 @@ Result<sim::Trace> load_trace(const std::string& file) {
                  "this is a scenario; for its trace, use 'whitewater run FILE --trace run.trace'");
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

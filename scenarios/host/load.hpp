@@ -9,7 +9,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Returns the scenario in one file, or its errors.
 Result<scenarios::Scenario> load_scenario(const ScenarioFile& file);
@@ -21,4 +21,4 @@ Result<std::vector<scenarios::Scenario>> load_scenarios(const std::vector<Scenar
 // Returns the trace in a file of either format, or its errors.
 Result<sim::Trace> load_trace(const std::string& file);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

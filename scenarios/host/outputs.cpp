@@ -15,7 +15,7 @@
 #include "sim/trace/files/file.hpp"
 #include "tools/importers/histories/formats.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace fs = std::filesystem;
 
@@ -49,11 +49,11 @@ bool is_one_file(const std::string& a, const std::string& b) {
     return end_of_links(a) == end_of_links(b);
 }
 
-std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options) {
+std::vector<OutputFile> outputs_given(const tools::Parsed& parsed, const Words& options) {
     std::vector<OutputFile> outputs;
     for (const std::string& option : options) {
         if (!parsed.options.contains(option)) continue;
-        const std::string name = text_of(parsed, option.c_str());
+        const std::string name = tools::text_of(parsed, option.c_str());
         const FileKind kind = option == "output" ? FileKind::scenario : FileKind::other;
         outputs.push_back({"--" + option, name, kind});
         // Standard error can hold any text, so only an earlier trace beside it shows that it is
@@ -147,4 +147,4 @@ FileKind kind_of_file(const std::string& name) {
     return holds_history(text, name) ? FileKind::history : FileKind::other;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -7,9 +7,10 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/options.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Recognizes what an existing file holds, before an output replaces it.
 
@@ -37,7 +38,7 @@ struct OutputFile {
 
 // Returns the files of those of these options that the command line has. "output" stands for the
 // scenario that `shrink` writes.
-std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options);
+std::vector<OutputFile> outputs_given(const tools::Parsed& parsed, const Words& options);
 
 // Returns the file in which --trace saves what the Raft wrote to standard error.
 inline std::string standard_error_file(const std::string& trace_file) {
@@ -61,4 +62,4 @@ std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<Out
 // Returns true if both names lead to the same regular file, which need not exist yet.
 bool is_one_file(const std::string& a, const std::string& b);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -6,7 +6,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 std::optional<std::string> command_output_in(const std::filesystem::path& folder,
                                              const std::string& command) {
@@ -27,4 +27,4 @@ std::vector<std::string> git_list(const std::filesystem::path& folder,
     return split_at_each(git_output(folder, arguments).value_or(""), '\0');
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

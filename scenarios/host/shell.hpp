@@ -8,7 +8,7 @@
 
 #include "scenarios/host/text_lines.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 // Returns what the command prints in the folder, or nullopt if it fails.
 std::optional<std::string> command_output_in(const std::filesystem::path& folder,
@@ -27,4 +27,4 @@ std::optional<std::string> git_output(const std::filesystem::path& folder,
 std::vector<std::string> git_list(const std::filesystem::path& folder,
                                   const std::string& arguments);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

@@ -1,4 +1,4 @@
-// Formats counts and times, and wraps lines of text.
+// Escapes, compares, and wraps lines of text.
 #include "scenarios/host/text_lines.hpp"
 
 #include <fmt/format.h>
@@ -10,7 +10,7 @@
 
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::host {
 
 namespace {
 
@@ -91,15 +91,6 @@ bool starts_with_carets(std::string_view text) {
 
 }  // namespace
 
-std::vector<std::string> split_at_each(std::string_view text, char separator) {
-    std::vector<std::string> pieces;
-    while (!text.empty()) {
-        pieces.emplace_back(text.substr(0, text.find(separator)));
-        text.remove_prefix(std::min(pieces.back().size() + 1, text.size()));
-    }
-    return pieces;
-}
-
 std::string markup_of(std::string_view text, std::size_t max_bytes) {
     std::string html;
     for (const char c : text) {
@@ -116,10 +107,6 @@ std::string take_comment(std::string_view& scenario) {
     std::string words;
     while (scenario.starts_with("# ")) words += take_line(scenario).substr(words.empty() ? 2 : 1);
     return words;
-}
-
-std::string counted(std::uint64_t count, const char* what) {
-    return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }
 
 // Wraps each line to `width`, and passes it through `decorate`, if that is set. A command gets
@@ -175,4 +162,4 @@ std::size_t terminal_width(int descriptor) {
     return is_known ? size.ws_col : usual_width;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

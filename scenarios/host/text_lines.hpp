@@ -1,4 +1,4 @@
-// Formats counts and times, and wraps lines of text.
+// Escapes, compares, and wraps lines of text.
 #pragma once
 
 #include <cstddef>
@@ -9,29 +9,15 @@
 
 #include "sim/base/words.hpp"
 
-namespace whitewater::tools {
+#include "sim/base/text.hpp"
 
-// The words of a command line.
-
-using Words = std::vector<std::string>;
-
-// NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
-// NOLINTEND(misc-unused-using-decls)
-
-// Splits the text at each separator. A separator at its end adds no empty piece.
-std::vector<std::string> split_at_each(std::string_view text, char separator);
+namespace whitewater::host {
 
 // Returns the text as HTML or XML, cut after about `max_bytes` bytes. REQUIRES: it is printable.
 std::string markup_of(std::string_view text, std::size_t max_bytes = SIZE_MAX);
 
 // Removes the comment with which a scenario begins, and returns its words as one line.
 std::string take_comment(std::string_view& scenario);
-
-// Returns "1 event" or "2 events".
-std::string counted(std::uint64_t count, const char* what);
-
-// NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
-// NOLINTEND(misc-unused-using-decls)
 
 // Wraps each line of the text. The rest of a line is indented by `extra_indent` spaces more than
 // its start. An indented command of ours goes on after a backslash, so that people can paste it. A
@@ -51,4 +37,4 @@ std::vector<std::string> without_lines(std::vector<std::string> lines,
 // standard output.
 std::size_t terminal_width(int descriptor = 1);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::host

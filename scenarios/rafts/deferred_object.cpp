@@ -21,7 +21,7 @@
 #include "sim/base/check.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace {
 
@@ -89,7 +89,7 @@ std::string path_of_descriptor(int descriptor) {
 
 [[noreturn]] void answer_parent(const std::string& file, const DeferredObject::Loader& loader,
                                 int descriptor) noexcept {
-    if (const auto watch = programs::FileWatch::of_scope()) watch->begin();
+    if (const auto watch = adapters::FileWatch::of_scope()) watch->begin();
     Bytes description;
     load_and_describe(file, loader, Writer(description));
     ::_exit(::write(descriptor, description.data(), description.size()) < 0 ? 1 : 0);
@@ -102,14 +102,14 @@ std::string path_of_descriptor(int descriptor) {
 // reads as `crashed`.
 Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file,
                                                                  const Loader& loader) {
-    const programs::CapturedOutput answer;
-    flush_output();  // or the child would have the same text in its buffer
+    const adapters::CapturedOutput answer;
+    tools::flush_output();  // or the child would have the same text in its buffer
     const pid_t child = ::fork();
     if (child < 0) return about(file, fmt::format("cannot load it: {}", std::strerror(errno)));
     if (child == 0) answer_parent(file, loader, answer.file());  // never returns
     while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
     }
-    const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
+    const Result<Bytes> description = host::read_file(path_of_descriptor(answer.file()));
     if (!description) return description.errors();
     Reader reader(*description);
     const auto outcome = static_cast<LoadOutcome>(reader.u8());
@@ -155,4 +155,4 @@ const ww_raft& DeferredObject::load(const Loader& loader) const {
     return *loaded.value();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

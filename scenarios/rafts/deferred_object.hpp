@@ -14,7 +14,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 class DeferredObject {
   public:
@@ -51,4 +51,4 @@ class DeferredObject {
     std::vector<std::string> libraries_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -23,7 +23,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace {
 
@@ -37,7 +37,7 @@ std::string digits_of(std::uint64_t hash) {
 std::string hash_of_files_in(const std::string& command, const std::filesystem::path& directory) {
     std::uint64_t hash = hash_text(command);
     for (const std::filesystem::path& name : files_named_by(command, directory))
-        if (const Result<Bytes> file = read_file(Guest::copy_of(name)))
+        if (const Result<Bytes> file = host::read_file(Guest::copy_of(name)))
             hash = combine(hash, hash_text(as_text(ByteView(*file))));
     return digits_of(hash);
 }
@@ -135,9 +135,9 @@ std::filesystem::path Guest::copy_of(const std::filesystem::path& file) {
 }
 
 Result<Guest::Adapter> Guest::adapter_in_object(const std::string& file) {
-    if (!keeps_versions_apart) return Adapter::from(programs::load_shared_object(file));
+    if (!keeps_versions_apart) return Adapter::from(adapters::load_shared_object(file));
     const Result<std::shared_ptr<DeferredObject>> object =
-        DeferredObject::describe(file, programs::load_shared_object);
+        DeferredObject::describe(file, adapters::load_shared_object);
     if (!object) return object.errors();
     return Adapter{&object.value()->declared(), *object};
 }
@@ -153,7 +153,7 @@ Guest::Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource sou
 }
 
 Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
-    const Result<Bytes> content = read_file(copy_of(file));
+    const Result<Bytes> content = host::read_file(copy_of(file));
     if (!content && manifest_of("@" + file))
         return about("--raft", fmt::format("there is no file {0}; did you mean '@{0}'?", file));
     if (!content) return content.errors();
@@ -169,7 +169,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
 // the example, and so might its name. So this also asks whether it still commits without its peer.
 bool Guest::is_example_of_one_server() {
     if (raft_.adapter().name() != "example (not your Raft)") return false;
-    const auto run_two_servers = [this](const programs::Assignment&) {
+    const auto run_two_servers = [this](const workers::Assignment&) {
         SendCounter counter;
         scenarios::RunOptions options;
         options.consensus = factory();
@@ -179,7 +179,7 @@ bool Guest::is_example_of_one_server() {
         const bool has_committed = run(scenario.value(), options).figures.committed > 0;
         return has_committed && counter.sent == 0 ? Bytes{1} : Bytes();
     };
-    return !programs::outcome_alone(run_two_servers, {0, 1, [] { return false; }}).answer.empty();
+    return !workers::outcome_alone(run_two_servers, {0, 1, [] { return false; }}).answer.empty();
 }
 
 Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const BuildRequest& request,
@@ -190,15 +190,15 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     std::string caveat;
     if (is_untried(*manifest, request.version)) {
         caveat = fmt::format("{} has been tested only with {}; ", name, tried_versions(*manifest));
-        print_err("{}trying {}\n", caveat, request.version);
+        tools::print_err("{}trying {}\n", caveat, request.version);
     }
     const Result<BuiltAdapter> built = build_adapter(*manifest, request);
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built->file;
-    const Result<Adapter> raft = programs::is_shared_object(file)
+    const Result<Adapter> raft = adapters::is_shared_object(file)
                                      ? adapter_in_object(file)
-                                     : Adapter::from(programs::open_pipe(shell_word(file), name));
+                                     : Adapter::from(adapters::open_pipe(shell_word(file), name));
     if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
@@ -215,7 +215,7 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
         directory == "." ? "" : fmt::format("cd {} && ", shell_word("./" + directory));
     const std::string whole = opening + command;
     const Result<const ww_raft*> raft =
-        programs::open_pipe(opening + with_copies(command, directory), whole);
+        adapters::open_pipe(opening + with_copies(command, directory), whole);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest({*raft}, hash_of_files_in(command, directory), {.command = whole}, terms));
@@ -223,7 +223,7 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
 
 kv::ConsensusFactory Guest::factory() {
     return [this, create = raft_.factory()](const raft::Settings& settings) {
-        if (old_version_ != nullptr) programs::Child::forbid_shared_memory();
+        if (old_version_ != nullptr) adapters::Child::forbid_shared_memory();
         // A shared object, or a program in our memory, makes this worker a process of the base.
         if (watch_ != nullptr && old_version_ == nullptr) watch_->begin();
         load();
@@ -238,13 +238,13 @@ void Guest::load() {
 }
 
 void Guest::save_coverage(const std::string& folder) const {
-    if (is_program()) return programs::save_coverage(folder);
+    if (is_program()) return adapters::save_coverage(folder);
     const auto file = built_ ? built_->file : std::filesystem::absolute(copy_of(source_.file));
     void* object = dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =
         reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));
     if (const int error = save == nullptr ? 0 : save(folder.c_str()))
-        print_err("cannot save the coverage: {}\n", std::strerror(error));
+        tools::print_err("cannot save the coverage: {}\n", std::strerror(error));
 }
 
 std::vector<scenarios::Exemption> Guest::keep_runnable(
@@ -269,7 +269,7 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         changes.merge(raft_.fit(fitted));
         return false;
     });
-    for (const std::string& change : changes) print_err("{}\n", change);
+    for (const std::string& change : changes) tools::print_err("{}\n", change);
     return left_out;
 }
 
@@ -293,7 +293,7 @@ std::string Guest::why_not_beside(const Guest& old_version) const {
     // room for static thread-local storage. So a child process tries what each worker would do.
     const auto load_both = [this](const std::string& old_file) {
         Guest(*this).load();
-        return programs::load_shared_object_apart(old_file);
+        return adapters::load_shared_object_apart(old_file);
     };
     const auto loaded = DeferredObject::describe(old_version.deferred_->file(), load_both);
     if (loaded) return {};
@@ -309,7 +309,7 @@ Result<std::shared_ptr<Guest>> Guest::upgraded_from(const Guest& old_version,
         return about("--upgrade-from", "these versions can't run in one cluster: " + problem);
     auto both = std::make_shared<Guest>(*this);
     both->old_version_ = std::make_shared<Guest>(old_version);
-    both->old_version_->loader_ = programs::load_shared_object_apart;
+    both->old_version_->loader_ = adapters::load_shared_object_apart;
     both->raft_.mix_with(old_version.raft_);
     both->source_.upgrade_from = name;
     both->option_ += upgrade_words(both->source_);
@@ -346,4 +346,4 @@ std::unique_ptr<raft::Consensus> Guest::server_of_mixed_cluster(const raft::Sett
     return upgraded_->factory()(settings);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -18,7 +18,7 @@
 #include "scenarios/verdict/exemption.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 // Returns the files that the words of a command name, such as the script of an interpreter.
 std::vector<std::filesystem::path> files_named_by(const std::string& command,
@@ -85,7 +85,7 @@ class Guest {
     const std::string& option() const { return option_; }
     const scenarios::RaftSource& source() const { return source_; }
     bool is_program() const {
-        return built_ ? !programs::is_shared_object(built_->file) : source_.file.empty();
+        return built_ ? !adapters::is_shared_object(built_->file) : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
     // Lets the adapter of this process save its counters in the folder.
@@ -121,8 +121,8 @@ class Guest {
     scenarios::RaftSource source_;
     std::string option_;
     std::optional<BuiltAdapter> built_;
-    std::shared_ptr<const programs::FileWatch> watch_ = programs::FileWatch::of_scope();
-    DeferredObject::Loader loader_ = programs::load_shared_object;
+    std::shared_ptr<const adapters::FileWatch> watch_ = adapters::FileWatch::of_scope();
+    DeferredObject::Loader loader_ = adapters::load_shared_object;
 
     // Only with an old version.
     std::shared_ptr<Guest> old_version_;
@@ -131,4 +131,4 @@ class Guest {
         upgraded_;  // the new version, as it runs beside the old one
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

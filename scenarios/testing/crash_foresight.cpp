@@ -11,7 +11,7 @@
 namespace whitewater::test::detail {
 
 CrashForesight::CrashForesight(std::optional<Time> hung_at) : hung_at_(hung_at) {
-    programs::include_own_frames();
+    workers::include_own_frames();
     testing::run_options().foresee_abort = [this](const auto& scenario, const auto& options) {
         return foresee(scenario, options);
     };
@@ -40,11 +40,11 @@ std::optional<scenarios::Abort> CrashForesight::foresee(const scenarios::Scenari
 std::optional<scenarios::Abort> CrashForesight::death_in(const scenarios::Scenario& scenario,
                                                          scenarios::RunOptions options) const {
     options.foresee_abort = nullptr;
-    const auto task = [&](const programs::Assignment&) {
+    const auto task = [&](const workers::Assignment&) {
         run_here(scenario, options);
         return Bytes();
     };
-    const std::optional<programs::Death> death = programs::outcome_alone(task, {}, limits_).death;
+    const std::optional<workers::Death> death = workers::outcome_alone(task, {}, limits_).death;
     if (!death) return std::nullopt;
     return scenarios::Abort{death->activity.steps, finding_for(*death)};
 }

@@ -31,7 +31,7 @@ class CrashForesight {
 
     std::optional<Time> hung_at_;
     std::optional<scenarios::Abort> false_hang_;
-    programs::HangLimits limits_;
+    workers::HangLimits limits_;
     std::map<std::string, scenarios::Abort> deaths_;  // by scenario, because a hang takes long
 };
 

@@ -54,11 +54,11 @@ void use_our_raft() {
 }
 
 void use_adapter(const std::string& file) {
-    const bool is_program = !programs::is_shared_object(file);
+    const bool is_program = !adapters::is_shared_object(file);
     if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
     const std::string command = shell_word(file);
     const Result<const ww_raft*> raft =
-        is_program ? programs::open_pipe(command) : programs::load_shared_object(file);
+        is_program ? adapters::open_pipe(command) : adapters::load_shared_object(file);
     if (!raft) throw std::runtime_error(raft.errors().front().message);
     use_raft(**raft);
     raft_under_test().has_objects_of_test = !is_program;
@@ -143,8 +143,8 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
     if (!source.command.empty()) source.command = answer.value("command", "");
     if (answer.contains("command")) std::signal(SIGPIPE, SIG_IGN);  // its end is a finding
     const Result<const ww_raft*> raft =
-        answer.contains("command") ? programs::open_pipe(answer.value("command", ""), source.file)
-                                   : programs::load_shared_object(answer.value("file", ""));
+        answer.contains("command") ? adapters::open_pipe(answer.value("command", ""), source.file)
+                                   : adapters::load_shared_object(answer.value("file", ""));
     if (!raft) return raft.errors();
     return ProjectAdapter{*raft, source};
 }

@@ -46,7 +46,7 @@ std::string await_steps(int pipe) {
 // Waits for the original's last steps. If it hangs, this makes its thread crash.
 FatalRun await_fatal_run(int pipe, pid_t original, pid_t thread) {
     constexpr int interval_ms = 100;
-    programs::HangWatch watch;
+    workers::HangWatch watch;
     pollfd news{pipe, POLLIN, 0};
     while (::poll(&news, 1, interval_ms) <= 0)
         if (watch.hang(original, activity(), {})) {
@@ -116,7 +116,7 @@ Understudy::Understudy(const std::string& steps, const SearchIdentity& search)
     : steps_(steps), original_(::getpid()), fatal_run_(run_before_restart(search.key)) {
     std::array<int, 2> ends{};
     if (fatal_run_ || ::pipe2(ends.data(), O_CLOEXEC) != 0) return;
-    const bool has_threads = programs::threads_of(original_).size() > 1;
+    const bool has_threads = adapters::threads_of(original_).size() > 1;
     const pid_t thread = ::gettid();
     share_new_activity();
     std::fflush(nullptr);  // or the copy would print the same text again

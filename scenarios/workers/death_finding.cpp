@@ -14,7 +14,7 @@
 #include "scenarios/workers/worker.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 using scenarios::CrashReport;
 using scenarios::Finding;
@@ -210,4 +210,4 @@ Finding finding_for(const Death& death) {
     return finding;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

@@ -7,7 +7,7 @@
 #include "scenarios/adapters/transport/process_tree.hpp"
 #include "scenarios/workers/worker.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 bool HangWatch::is_due() const {
     // This is a little less than the pool waits for news.
@@ -47,18 +47,18 @@ std::optional<Death::Cause> HangWatch::hang(pid_t process, const volatile Activi
         return std::nullopt;
     }
     if (cpu_time(process) - cpu_at_step_ >= limits.busy) return Death::Cause::hang;
-    if (!is_asleep(process)) return std::nullopt;
+    if (!adapters::is_asleep(process)) return std::nullopt;
 
     // A sleeping process may be waiting for the adapter's program, so see what that is doing.
-    Descendants programs = descendants_of(process);
+    adapters::Descendants programs = adapters::descendants_of(process);
     std::erase(programs.processes, ::getpid());  // a test is watched by its own child
     if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
         return Death::Cause::hang;
-    if (std::ranges::all_of(programs.processes, is_asleep))
+    if (std::ranges::all_of(programs.processes, adapters::is_asleep))
         idle_ += std::min(since_check, longest_interval);
     if (idle_ >= limits.idle) return Death::Cause::sleep;
     return std::nullopt;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

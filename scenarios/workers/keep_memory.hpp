@@ -3,7 +3,7 @@
 
 #include <malloc.h>
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 // Otherwise each run returns its memory to the kernel, and the next one waits for new pages. That
 // takes a tenth of the time of a long run. The process keeps no more than its largest run needed.
@@ -12,4 +12,4 @@ inline void keep_memory_between_runs() {
     ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

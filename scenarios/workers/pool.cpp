@@ -9,7 +9,7 @@
 
 #include "scenarios/adapters/transport/file_watch.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 namespace {
 
@@ -67,8 +67,8 @@ Pool::~Pool() {
 std::optional<Outcome> Pool::next() {
     if (persistent_ != nullptr && persistent_->borrower_ != this) borrow_workers();
     while (true) {
-        if (const std::string breach = FileWatch::breach(); !breach.empty())
-            throw BreachOfWatch(breach);
+        if (const std::string breach = adapters::FileWatch::breach(); !breach.empty())
+            throw adapters::BreachOfWatch(breach);
         stop_if_interrupted();
         while (!batches_.empty() && batches_.front().outcomes.empty() &&
                batches_.front().is_complete)
@@ -233,4 +233,4 @@ void Pool::add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death>
     if (!batch.is_complete) ++batch.rest.first;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

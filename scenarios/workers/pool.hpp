@@ -22,7 +22,7 @@
 
 #include "scenarios/workers/worker.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 // Workers that outlive their pool, so that the programs which they have started stay alive.
 //
@@ -164,4 +164,4 @@ class Pool {
     std::optional<std::chrono::steady_clock::time_point> interrupted_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

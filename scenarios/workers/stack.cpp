@@ -19,7 +19,7 @@
 #include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 namespace {
 
@@ -181,4 +181,4 @@ std::vector<std::string> top_frames(const CrashStack& stack) {
     return frames;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

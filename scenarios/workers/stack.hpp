@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 // The stack frames that lie in shared objects, from the top. Each names its file, because the main
 // process may not have loaded the objects that the worker has.
@@ -33,4 +33,4 @@ void note_stack_at_crash(CrashStack& stack);
 // the second one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
 std::vector<std::string> top_frames(const CrashStack& stack);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

@@ -22,7 +22,7 @@
 #include "scenarios/workers/keep_memory.hpp"
 #include "scenarios/workers/stack.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 namespace {
 
@@ -69,7 +69,7 @@ Bytes answer_or_abort(const WorkerTask& task, const Assignment& assignment) noex
 std::int64_t output_to_keep(const Activity& activity) {
     constexpr std::int64_t bytes_of_program_log = 64 << 10;
     if (activity.program != Activity::Program::none) return bytes_of_program_log;
-    return CapturedOutput::bytes_kept_at_each_end;
+    return adapters::CapturedOutput::bytes_kept_at_each_end;
 }
 
 }  // namespace
@@ -279,7 +279,7 @@ void Worker::request_stop() {
 void Worker::kill(Death::Cause cause) {
     if (death().has_value()) return;
     killed_for_ = cause;
-    const Descendants programs = descendants_of(process_);
+    const adapters::Descendants programs = adapters::descendants_of(process_);
     ::kill(process_, SIGKILL);  // first, or it would report that its programs crashed
     for (const pid_t program : programs.processes) ::kill(program, SIGKILL);
 }
@@ -294,4 +294,4 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     return watch_.hang(process_, shared_->activity, limits);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

@@ -62,7 +62,7 @@
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::workers {
 
 // Seeds of one scenario, both ends inclusive.
 struct SeedRange {
@@ -194,7 +194,7 @@ class Worker {
     void run_order(ByteView order, const WorkerTask& task);
     void send_orders();
 
-    CapturedOutput output_;
+    adapters::CapturedOutput output_;
     SharedState* shared_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int socket_ = -1;  // each process has one end
@@ -205,4 +205,4 @@ class Worker {
     HangWatch watch_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::workers

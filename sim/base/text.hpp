@@ -139,4 +139,13 @@ inline bool starts_with_any(std::string_view text, std::initializer_list<std::st
                                [text](std::string_view part) { return text.starts_with(part); });
 }
 
+// Splits the text at each separator. A separator at its end adds no empty piece.
+std::vector<std::string> split_at_each(std::string_view text, char separator);
+
+// Returns "1 event" or "2 events".
+std::string counted(std::uint64_t count, const char* what);
+
+// The words of a command line.
+using Words = std::vector<std::string>;
+
 }  // namespace whitewater

@@ -67,7 +67,7 @@ Figures commit_commands(std::uint32_t nodes, std::uint32_t window, Tracing traci
 void committed_commands(benchmark::State& state, Tracing tracing) {
     const auto nodes = static_cast<std::uint32_t>(state.range(0));
     const auto window = static_cast<std::uint32_t>(state.range(1));
-    programs::keep_memory_between_runs();  // as a worker of `whitewater run` does
+    workers::keep_memory_between_runs();  // as a worker of `whitewater run` does
     Figures sum;
     for ([[maybe_unused]] auto _ : state) {
         const Figures run = commit_commands(nodes, window, tracing);

@@ -67,14 +67,14 @@ void judge_as(const Log& log) {
 void judge_unknown_fields(const Log& log) {
     tools::CheckHistoryOptions options;
     options.budget = std::chrono::milliseconds(10);
-    if (const auto verdict = tools::judge_log(log, "", options.budget))
+    if (const auto verdict = analysis::judge_log(log, "", options.budget))
         for (const Omission& each : doubtful_fields(log, verdict.value(), options))
             CHECK(each.line > 0 && !each.why.empty());
 }
 
 void judge(const Log& log) {
     if (!log.unknown_fields.empty()) judge_unknown_fields(log);
-    if (const Result<std::string> model = tools::suggested_model(log); !model)
+    if (const Result<std::string> model = analysis::suggested_model(log); !model)
         check_errors(model.errors());
     for (const StoreModel model : {StoreModel::kv, StoreModel::cas_register, StoreModel::append}) {
         const Result<History> history = store_history(log, model);
@@ -98,7 +98,7 @@ void judge(const Log& log) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;
-    const Result<Bytes> input = tools::decoded_input(Bytes(data, data + size), fuzz::file);
+    const Result<Bytes> input = host::decoded_input(Bytes(data, data + size), fuzz::file);
     if (!input) return 0;
     // A form feed begins another file.
     const std::string_view text = as_text(input.value());

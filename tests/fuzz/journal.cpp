@@ -6,7 +6,7 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;
-    std::vector<tools::JournalFile> files;
+    std::vector<importers::JournalFile> files;
     for (std::string_view rest = as_text({data, size}); !rest.empty();) {
         const std::string_view one = rest.substr(0, rest.find("\x89WWJ", 1));
         rest.remove_prefix(one.size());
@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         if (journal) files.push_back({"fuzzed", std::move(journal.value())});
     }
     if (files.empty()) return 0;
-    const Result<tools::MergedTrace> merged = tools::merge_journals(files, Time::never());
+    const Result<importers::MergedTrace> merged = importers::merge_journals(files, Time::never());
     if (merged) CHECK(sim::from_binary(sim::to_binary(merged.value().trace), "merged").has_value());
     return 0;
 }

@@ -9,25 +9,25 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;
     const std::string_view text = as_text(ByteView{data, size});
-    tools::is_server_log(text);
-    tools::ServerLogs logs;
-    tools::LogOptions options;
+    importers::is_server_log(text);
+    importers::ServerLogs logs;
+    importers::LogOptions options;
     if (text.contains("shard")) options.renamings = {{"group", "span.shard"}, {"leader", "won"}};
-    if (const auto added = tools::add_server_log(text, "fuzzed.log", logs, options); !added) {
+    if (const auto added = importers::add_server_log(text, "fuzzed.log", logs, options); !added) {
         const Diagnostic& problem = added.errors().front();
         CHECK(!problem.message.empty() && problem.place.file == "fuzzed.log" &&
               problem.place.line > 0 && problem.place.column > 0);
         return 0;
     }
-    for (const tools::IgnoredInLogs& each : logs.doubts)
+    for (const importers::IgnoredInLogs& each : logs.doubts)
         CHECK(each.count > 0 && each.line > 0 && !each.what.empty());
-    const tools::ServerLogVerdict verdict = tools::judge_server_logs(logs);
+    const analysis::ServerLogVerdict verdict = analysis::judge_server_logs(logs);
     for (const raft::Violation& each : verdict.findings.all()) CHECK(!each.sentence.empty());
-    const auto by_server = [](const tools::ServerEvent& a, const tools::ServerEvent& b) {
+    const auto by_server = [](const importers::ServerEvent& a, const importers::ServerEvent& b) {
         return a.server > b.server;
     };
     std::ranges::stable_sort(logs.events, by_server);
-    const tools::ServerLogVerdict again = tools::judge_server_logs(logs);
+    const analysis::ServerLogVerdict again = analysis::judge_server_logs(logs);
     CHECK(again.findings.is_empty() == verdict.findings.is_empty());
     return 0;
 }

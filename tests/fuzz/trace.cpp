@@ -96,16 +96,16 @@ void check_exports(const sim::Trace& trace) {
 
 // Checks that a trace equals itself and differs from a shorter one only in the missing event.
 void check_comparison(const sim::Trace& trace) {
-    CHECK(tools::compare(trace, trace).differences.empty());
+    CHECK(analysis::compare(trace, trace).differences.empty());
     if (trace.records.empty()) return;
     sim::Trace shorter = trace;
     const sim::Seq last = shorter.records.size();
     shorter.records.pop_back();
     std::erase_if(shorter.facts, [&](const sim::Fact& fact) { return fact.seq == last; });
     std::erase_if(shorter.texts, [&](const sim::Trace::TextOf& text) { return text.seq == last; });
-    const tools::Comparison comparison = tools::compare(trace, shorter);
+    const analysis::Comparison comparison = analysis::compare(trace, shorter);
     CHECK(comparison.same == last - 1 && comparison.differences.size() == 1);
-    CHECK(!tools::format_comparison(trace, shorter, comparison, {}).empty());
+    CHECK(!analysis::format_comparison(trace, shorter, comparison, {}).empty());
 }
 
 void check_trace(const sim::Trace& trace) {

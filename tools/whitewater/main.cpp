@@ -145,7 +145,7 @@ int dispatch(const Words& words) {
     for (const Subcommand& command : subcommands) {
         if (command.name != first) continue;
         if (command.run == nullptr) return server_command(words);
-        exit_if_terminated();
+        host::exit_if_terminated();
         if (command.without_reader == WithoutReader::stops) std::signal(SIGPIPE, SIG_IGN);
         return command.run(Words(words.begin() + 1, words.end()));
     }
@@ -201,7 +201,7 @@ int run_program(const Words& words) {
     } catch (const std::bad_alloc&) {
         print_err("{}\n", out_of_memory_message);
         return exit_code(scenarios::Verdict::usage);
-    } catch (const programs::BreachOfWatch& breach) {
+    } catch (const adapters::BreachOfWatch& breach) {
         print_err("whitewater: {}\n", breach.what());
         return exit_code(scenarios::Verdict::usage);
     } catch (const std::exception& failure) {

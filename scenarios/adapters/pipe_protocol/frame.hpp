@@ -10,7 +10,7 @@
 #include "raft/guest/whitewater.h"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // The version of the protocol, which both sides name in their hello. New fields and frames don't
 // change it, because a program may insist on it. They come with a new WW_HEADER_VERSION.
@@ -161,4 +161,4 @@ class Hello {
     bool has_first_entry_ = false;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

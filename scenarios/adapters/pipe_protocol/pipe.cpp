@@ -17,7 +17,7 @@
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -230,4 +230,4 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     return static_cast<const ww_raft*>(&raft);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

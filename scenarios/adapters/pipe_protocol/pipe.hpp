@@ -6,7 +6,7 @@
 #include "raft/guest/whitewater.h"
 #include "sim/base/result.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // Only this many of the latest results of open_pipe() stay valid.
 inline constexpr std::size_t most_open_pipes = 16;
@@ -20,4 +20,4 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
 // has just ended.
 void save_coverage(const std::string& folder);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -7,7 +7,7 @@
 
 #include "raft/guest/adapter.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 ww_entry read_entry(FrameReader& frame) {
     // Braces evaluate their items in order.
@@ -297,4 +297,4 @@ void execute_answer(Program& program, PipeServer& server) {
     }
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

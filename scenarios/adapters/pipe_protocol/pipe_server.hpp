@@ -8,7 +8,7 @@
 #include "raft/guest/whitewater.h"
 #include "scenarios/adapters/pipe_protocol/program.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 struct PipeServer {
     std::uint64_t number = 0;  // differs for each start
@@ -28,4 +28,4 @@ void execute_answer(Program& program, PipeServer& server);
 
 ww_entry read_entry(FrameReader& frame);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

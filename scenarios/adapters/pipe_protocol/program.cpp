@@ -11,7 +11,7 @@
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 using raft::ConsensusFailure;
 
@@ -167,4 +167,4 @@ void Program::fail(const std::string& what) {
     throw ConsensusFailure{"adapter", fmt::format("'{}' {}", name_, what), "", "protocol"};
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

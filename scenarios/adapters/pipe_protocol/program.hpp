@@ -13,7 +13,7 @@
 #include "scenarios/adapters/transport/executable.hpp"
 #include "scenarios/adapters/transport/file_watch.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // All functions throw raft::ConsensusFailure if the program ends, hangs, or breaks the protocol.
 // Then the next run starts it again.
@@ -69,4 +69,4 @@ class Program {
     std::optional<Hello> described_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

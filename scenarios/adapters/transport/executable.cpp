@@ -9,7 +9,7 @@
 #include <cstring>
 #include <utility>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -130,4 +130,4 @@ bool Executable::load(const Elf64_Phdr& segment) const {
     return true;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // The environment variable that tells a program the address of the Mailbox (shared_memory.cpp). We
 // assume that an executable which contains this string knows the Mailbox's layout. So change the
@@ -48,4 +48,4 @@ class Executable {
     std::vector<Elf64_Phdr> segments_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

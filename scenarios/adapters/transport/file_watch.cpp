@@ -24,7 +24,7 @@
 
 #include "sim/base/text.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -155,4 +155,4 @@ std::string FileWatch::breach() {
                                                                  : "";
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // Ends a command once an older version has used a forbidden file in the middle of a run.
 struct BreachOfWatch : std::runtime_error {
@@ -51,4 +51,4 @@ class FileWatch {
     Objection objection_;
 };
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

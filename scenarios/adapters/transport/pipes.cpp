@@ -17,7 +17,7 @@
 #include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/check.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -200,4 +200,4 @@ std::unique_ptr<Transport> start_with_pipes(const std::string& command, int erro
     return std::make_unique<Pipes>(command, errors, watch);
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -10,7 +10,7 @@
 #include <sstream>
 #include <string>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 namespace {
 
@@ -84,4 +84,4 @@ Descendants descendants_of(pid_t process) {
     return descendants;
 }
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

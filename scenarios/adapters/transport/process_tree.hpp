@@ -6,7 +6,7 @@
 #include <chrono>
 #include <vector>
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 // Returns true if each thread of the process waits for something. A thread that is stopped, or only
 // waits for a processor, doesn't sleep.
@@ -21,4 +21,4 @@ struct Descendants {
 // Returns the process's children, their children, and so on. That takes about a millisecond.
 Descendants descendants_of(pid_t process);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

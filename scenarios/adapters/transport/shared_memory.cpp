@@ -8,7 +8,7 @@
 #include "scenarios/adapters/transport/transport.hpp"
 #include "scenarios/adapters/transport/turns.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 #ifdef __x86_64__
 
@@ -110,4 +110,4 @@ std::unique_ptr<Transport> start_in_our_memory(const Executable&) {
 
 #endif
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -6,7 +6,7 @@
 
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::programs {
+namespace whitewater::adapters {
 
 class Executable;
 class FileWatch;
@@ -40,4 +40,4 @@ std::unique_ptr<Transport> start_with_pipes(const std::string& command, int erro
 // thread.
 std::unique_ptr<Transport> start_in_our_memory(const Executable& executable);
 
-}  // namespace whitewater::programs
+}  // namespace whitewater::adapters

@@ -42,7 +42,7 @@ whitewater_switch_stacks:
 // A weak symbol whose address is null unless Whitewater was built with a sanitizer.
 extern "C" [[gnu::weak]] void sanitizer_function() asm("__sanitizer_print_stack_trace");
 
-namespace whitewater::programs::turns {
+namespace whitewater::adapters::turns {
 
 namespace {
 
@@ -250,6 +250,6 @@ void end_of_turn() {
     whitewater_switch_stacks(&theirs.stack, &ours.stack);
 }
 
-}  // namespace whitewater::programs::turns
+}  // namespace whitewater::adapters::turns
 
 #endif

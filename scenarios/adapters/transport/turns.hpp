@@ -16,7 +16,7 @@
 #include <optional>
 #include <vector>
 
-namespace whitewater::programs::turns {
+namespace whitewater::adapters::turns {
 
 // Returns true on x86-64 since Linux 5.9, unless a sanitizer or the processor guards our stack.
 bool is_supported();
@@ -38,4 +38,4 @@ std::optional<int> status_of_program();
 // must need less stack than Go keeps in reserve.
 void end_of_turn();
 
-}  // namespace whitewater::programs::turns
+}  // namespace whitewater::adapters::turns

@@ -11,7 +11,7 @@
 #include "scenarios/triage/project/project.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
     SavedVerdict saved;
@@ -78,17 +78,18 @@ void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& 
     // Older folders name their Raft only in verdict.json, and not in a comment of the scenario.
     if (original_raft.empty()) original_raft = verdict_beside(scenario.source.file).raft;
     if (original_raft.empty() || has_same_name(original_raft, raft)) return;
-    print_err("{}: warning: this was found with {}, but now runs with {}\n", scenario.source.file,
-              original_raft,
-              raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "
-                             "--raft or --raft-command"
-                           : raft);
+    tools::print_err("{}: warning: this was found with {}, but now runs with {}\n",
+                     scenario.source.file, original_raft,
+                     raft.empty()
+                         ? "Whitewater's own Raft; name the failure's folder instead, or add "
+                           "--raft or --raft-command"
+                         : raft);
 }
 
 std::vector<Diagnostic> read_json_file(const std::string& name,
                                        const std::function<void(const Json&)>& read) {
-    const Result<Bytes> bytes = read_file(name);
+    const Result<Bytes> bytes = host::read_file(name);
     return bytes ? read_json(as_text(*bytes), {name, 1, 1}, read) : bytes.errors();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

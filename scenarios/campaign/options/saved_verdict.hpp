@@ -13,7 +13,7 @@
 #include "scenarios/report/verdict_file.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::FailureFolder;
 // NOLINTNEXTLINE(misc-unused-alias-decls): callers of file() and has() use it
@@ -55,4 +55,4 @@ using scenarios::json_of;
 std::vector<Diagnostic> read_json_file(const std::string& name,
                                        const std::function<void(const Json&)>& read);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -8,14 +8,15 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace po = boost::program_options;
 using scenarios::read_count;
 
 void add_seed_options(po::options_description& options) {
-    options.add_options()("seed", text_value("N"), "run with this seed (default: the scenario's)")(
-        "seeds", text_value("A..B"), "run every seed in this range, such as 1..1000");
+    options.add_options()("seed", tools::text_value("N"),
+                          "run with this seed (default: the scenario's)")(
+        "seeds", tools::text_value("A..B"), "run every seed in this range, such as 1..1000");
 }
 
 std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Diagnostic>& errors) {
@@ -29,8 +30,8 @@ std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Dia
     const Result<Seeds> seeds = parse_seeds("--" + name, given[name].as<std::string>());
     // People write --seeds 100 and expect a hundred seeds.
     if (seeds && is_range && seeds->last > 1 && read_count(given[name].as<std::string>()).value)
-        print_err("--seeds {0} runs only seed {0}; for {0} seeds, write --seeds 1..{0}\n",
-                  seeds->last);
+        tools::print_err("--seeds {0} runs only seed {0}; for {0} seeds, write --seeds 1..{0}\n",
+                         seeds->last);
     if (seeds) return *seeds;
     errors.append_range(seeds.errors());
     return std::nullopt;
@@ -57,4 +58,4 @@ std::string to_text(const Seeds& seeds) {
     return fmt::format("seeds {}..{}", seeds.first, seeds.last);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

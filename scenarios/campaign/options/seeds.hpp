@@ -10,7 +10,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // A range of seeds, both ends inclusive.
 struct Seeds {
@@ -32,4 +32,4 @@ Result<Seeds> parse_seeds(const std::string& option, const std::string& text);
 // Returns "seed 7" or "seeds 1..1000".
 std::string to_text(const Seeds& seeds);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -20,7 +20,7 @@
 #include "scenarios/workers/pool.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace po = boost::program_options;
 
@@ -85,18 +85,19 @@ std::vector<scenarios::Exemption> keep_runnable_by_our_raft(
 }
 
 // Reads the options whose values are counts.
-void read_counts(const Parsed& parsed, SimulationOptions& options,
+void read_counts(const tools::Parsed& parsed, SimulationOptions& options,
                  std::vector<Diagnostic>& errors) {
-    options.jobs = programs::available_cores();
+    options.jobs = workers::available_cores();
     if (parsed.has("jobs"))
-        if (const auto jobs = count_of(parsed, "jobs", errors)) {
+        if (const auto jobs = tools::count_of(parsed, "jobs", errors)) {
             if (*jobs == 0 || *jobs > max_jobs)
                 errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
             options.jobs = static_cast<unsigned>(*jobs);
-            jobs_of_builds = options.jobs;  // without --jobs, each build tool chooses for itself
+            rafts::jobs_of_builds =
+                options.jobs;  // without --jobs, each build tool chooses for itself
         }
     if (parsed.has("max-events")) {
-        options.max_events = count_of(parsed, "max-events", errors);
+        options.max_events = tools::count_of(parsed, "max-events", errors);
         if (options.max_events == 0) errors.push_back(about("--max-events", "must be at least 1"));
     }
 }
@@ -128,25 +129,25 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const std::vector<std::st
 
 // Declares the options that `run`, `explore`, and the other commands that simulate have in common.
 void add_simulation_options(po::options_description& options) {
-    options.add_options()("jobs,j", text_value("N"),
+    options.add_options()("jobs,j", tools::text_value("N"),
                           "run up to N seeds in parallel (default: the number of cores)")(
         "set", po::value<std::vector<std::string>>()->composing()->value_name("SETTING"),
         "override a scenario setting, as in nodes=7 or 'network loss=5%'; inert=FAULT disables one "
         "kind of fault")(
-        "max-events", text_value("N"),
+        "max-events", tools::text_value("N"),
         "stop a run as undecided after N events (default: 100000000, which takes a few minutes)")(
-        "raft", text_value("RAFT"),
+        "raft", tools::text_value("RAFT"),
         "test this Raft instead of Whitewater's own; name a bundled adapter such as @etcd (see "
         "'whitewater list --rafts'), an adapter's folder, or a shared object that implements "
-        "whitewater.h")("raft-version", text_value("VERSION"),
+        "whitewater.h")("raft-version", tools::text_value("VERSION"),
                         "test this version of the library, fetched from its package registry")(
-        "raft-source", text_value("DIR"), "test the library's source code in this folder")(
-        "raft-command", text_value("CMD"),
+        "raft-source", tools::text_value("DIR"), "test the library's source code in this folder")(
+        "raft-command", tools::text_value("CMD"),
         "test the Raft in this program, which must speak the pipe protocol (tools/docs/formats.md) "
         "on standard input and output")(
         "raft-option", po::value<std::vector<std::string>>()->composing()->value_name("NAME=VALUE"),
         "set an option of the adapter")(
-        "upgrade-from", text_value("OLD"),
+        "upgrade-from", tools::text_value("OLD"),
         "test a rolling upgrade from this version: a git revision, a folder, a built adapter, or a "
         "release of the library")("saves-first",
                                   "apply each call's saves before its other actions; this hides "
@@ -158,7 +159,7 @@ void add_simulation_options(po::options_description& options) {
         "strict", "also fail if the store violated real-time order without any client noticing")(
         "fail-idle",
         "fail a run as vacuous if a fault, such as a partition or a pause, had no effect");
-    add_fail_on_option(options);
+    tools::add_fail_on_option(options);
 }
 
 SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::string>& ids) {
@@ -167,7 +168,7 @@ SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::
     return options;
 }
 
-std::set<std::string> known_option_values(const Parsed& parsed) {
+std::set<std::string> known_option_values(const tools::Parsed& parsed) {
     const std::vector<std::string> known =
         parsed.has("known") ? parsed.options["known"].as<std::vector<std::string>>()
                             : std::vector<std::string>();
@@ -176,7 +177,8 @@ std::set<std::string> known_option_values(const Parsed& parsed) {
 
 // Reads the options that add_simulation_options() declares, and returns all mistakes at once. It
 // doesn't open the Raft to test, because that may take a build.
-std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
+std::vector<Diagnostic> read_simulation_options(const tools::Parsed& parsed,
+                                                SimulationOptions& options) {
     std::vector<Diagnostic> errors;
     if (parsed.has("set"))
         if (const auto error =
@@ -187,38 +189,38 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
                           errors);
     read_counts(parsed, options, errors);
     // This assigns only the base class, which has the options for the summary.
-    static_cast<DigestOptions&>(options) = digest_options_in(parsed);
+    static_cast<tools::DigestOptions&>(options) = tools::digest_options_in(parsed);
     options.known = known_option_values(parsed);
     if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     // A BuildRequest takes an empty value for none, so the default version would be tested.
     for (const std::string name : {"raft-version", "raft-source", "upgrade-from"})
-        if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
+        if (parsed.has(name.c_str()) && tools::text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
-    options.upgrade_from = text_of(parsed, "upgrade-from");
-    if (parsed.has("upgrade-from")) Guest::keep_versions_apart();
+    options.upgrade_from = tools::text_of(parsed, "upgrade-from");
+    if (parsed.has("upgrade-from")) rafts::Guest::keep_versions_apart();
     if (parsed.has("upgrade-from") && parsed.has("coverage"))
         errors.push_back(about("--coverage", "cannot be combined with --upgrade-from"));
     options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
                      .saves_first = parsed.has("saves-first")};
     options.strict = parsed.has("strict");
     options.fail_idle = parsed.has("fail-idle");
-    options.fail_on = fail_on_given(parsed, errors);
-    options.is_interrupted = is_interrupted;
+    options.fail_on = tools::fail_on_given(parsed, errors);
+    options.is_interrupted = host::is_interrupted;
     return errors;
 }
 
-bool names_raft(const Parsed& parsed) {
+bool names_raft(const tools::Parsed& parsed) {
     return parsed.has("raft") || parsed.has("raft-command");
 }
 
-BuildRequest build_request_of(const Parsed& parsed) {
-    return {.version = text_of(parsed, "raft-version"),
-            .checkout = text_of(parsed, "raft-source"),
+rafts::BuildRequest build_request_of(const tools::Parsed& parsed) {
+    return {.version = tools::text_of(parsed, "raft-version"),
+            .checkout = tools::text_of(parsed, "raft-source"),
             .has_coverage = parsed.has("coverage")};
 }
 
-std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
+std::optional<Diagnostic> option_without_library(const tools::Parsed& parsed) {
     for (const std::string name : {"raft-version", "raft-source"})
         if (parsed.options.contains(name))
             return about("--" + name,
@@ -235,7 +237,7 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     for (const scenarios::Scenario& scenario : scenarios)
         warn_of_other_raft(scenario, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
     for (scenarios::Scenario& scenario : scenarios) {
         const SavedVerdict saved = verdict_beside(scenario.source.file);
         scenario.source.has_storm_limit |= saved.has_storm_limit;
@@ -251,7 +253,7 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     }
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program())
-        options.persistent_workers = std::make_shared<programs::PersistentWorkers>();
+        options.persistent_workers = std::make_shared<workers::PersistentWorkers>();
     return std::nullopt;
 }
 
@@ -272,13 +274,13 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
     };
     // `cargo test` runs a copy of the project's adapter.
     const auto is_copy = [&] {
-        const Result<Bytes> original = read_file(named.file);
-        const Result<Bytes> copy = read_file(used.file);
+        const Result<Bytes> original = host::read_file(named.file);
+        const Result<Bytes> copy = host::read_file(used.file);
         return original && copy && *original == *copy;
     };
     // An empty version agrees with any other.
     const bool has_version = named.version.empty() || used.version.empty() ||
-                             without_v(named.version) == without_v(used.version);
+                             rafts::without_v(named.version) == rafts::without_v(used.version);
     // A replay from a failure's folder puts a `cd` in front of the project's command.
     const std::string from_here =
         fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);
@@ -316,4 +318,4 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
     return run;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

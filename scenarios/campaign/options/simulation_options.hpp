@@ -20,7 +20,7 @@
 #include "tools/whitewater/summary/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The options that can change a run or its verdict, apart from the Raft. Results are saved with
 // them.
@@ -35,12 +35,12 @@ struct VerdictOptions : scenarios::SavedOptions {
 
 using scenarios::raft_option_in;
 
-struct SimulationOptions : VerdictOptions, DigestOptions {
-    std::shared_ptr<Guest> guest;  // the Raft to test; null: ours
-    std::shared_ptr<Guest> base;   // the version to compare `guest` with; may be null
-    std::shared_ptr<programs::PersistentWorkers>
+struct SimulationOptions : VerdictOptions, tools::DigestOptions {
+    std::shared_ptr<rafts::Guest> guest;  // the Raft to test; null: ours
+    std::shared_ptr<rafts::Guest> base;   // the version to compare `guest` with; may be null
+    std::shared_ptr<workers::PersistentWorkers>
         persistent_workers;                      // null unless the guest is a program
-    Guest::Terms terms;                          // --beyond-needs and --saves-first
+    rafts::Guest::Terms terms;                   // --beyond-needs and --saves-first
     unsigned jobs = 1;                           // the number of runs at the same time
     std::function<bool()> is_interrupted;        // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
@@ -69,18 +69,19 @@ SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::
 void add_simulation_options(boost::program_options::options_description& options);
 
 // Returns the values of --known.
-std::set<std::string> known_option_values(const Parsed& parsed);
+std::set<std::string> known_option_values(const tools::Parsed& parsed);
 // Reads the command line into `options`, except for the Raft to test. Returns the mistakes.
-std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
+std::vector<Diagnostic> read_simulation_options(const tools::Parsed& parsed,
+                                                SimulationOptions& options);
 
 // Returns true if the command line names a Raft to test.
-bool names_raft(const Parsed& parsed);
+bool names_raft(const tools::Parsed& parsed);
 
 // Returns how the command line wants a library to be built.
-BuildRequest build_request_of(const Parsed& parsed);
+rafts::BuildRequest build_request_of(const tools::Parsed& parsed);
 // Returns an error if the command line has --raft-version or --raft-source. Call it if
 // the Raft is no library that Whitewater builds.
-std::optional<Diagnostic> option_without_library(const Parsed& parsed);
+std::optional<Diagnostic> option_without_library(const tools::Parsed& parsed);
 
 // Checks the Raft's options, and leaves out the scenarios that it can't run. Returns the exit code
 // if that fails.
@@ -111,4 +112,4 @@ struct RunCommandOptions : SimulationOptions {
     bool quiet = false;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

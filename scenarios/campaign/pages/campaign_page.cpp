@@ -23,7 +23,7 @@
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -143,7 +143,7 @@ constexpr std::array<std::string_view, 5> kind_names = {"harm", "hazard", "other
 constexpr std::array<std::string_view, 3> state_names = {"passed", "failed", "unfinished"};
 
 std::string html_of(std::string_view text, std::size_t max_bytes = longest_sentence) {
-    return markup_of(printable(text), max_bytes);
+    return host::markup_of(printable(text), max_bytes);
 }
 
 // Returns a relative address, in which no part of a name can be a scheme, a host, or a query.
@@ -199,7 +199,7 @@ std::string html_of(const FailureDetails& details) {
     if (details.opening) html += cause_and_events(*details.opening);
     if (!details.scenario.empty())
         html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",
-                            markup_of(printable_lines(details.scenario), longest_scenario));
+                            host::markup_of(printable_lines(details.scenario), longest_scenario));
     html += "</div>\n";
     if (!details.harm.empty()) html += "<p>" + html_of(details.harm) + "</p>\n";
     std::string links;
@@ -350,7 +350,7 @@ std::string section_of(const CampaignPage::Coverage& coverage) {
 // count. Its text may come from the Raft under test, so all of it is escaped, and the page's policy
 // forbids scripts and requests.
 std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
-    std::string html(start_of_campaign_page);
+    std::string html(host::start_of_campaign_page);
     html += fmt::format(
         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
         "<meta http-equiv=\"Content-Security-Policy\" "
@@ -373,4 +373,4 @@ std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
     return html + "</main>\n</html>\n";
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -11,7 +11,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The contents of the page, before HTML escaping. Any string may come from a guest or from a
 // damaged file.
@@ -76,4 +76,4 @@ std::string to_html(
     const CampaignPage& page,
     const std::function<const FailureDetails&(const std::string& folder)>& details_in);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

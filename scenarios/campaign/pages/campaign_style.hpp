@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 inline constexpr std::string_view campaign_style = R"(
 :root { color-scheme: light dark; --paper: #f8f5ee; --panel: #fffefb; --lane: #efebe1;
@@ -98,4 +98,4 @@ dd { flex: 1 1 20em; margin: 0; }
 .short dd { flex-basis: 0; }
 )";
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

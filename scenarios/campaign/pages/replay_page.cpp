@@ -6,7 +6,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Defined in the source files that the build makes from tools/cmake/embedded.cpp.in.
 std::string_view replay_template();
@@ -45,4 +45,4 @@ std::string replay_page(ByteView trace, const scenarios::ReplayReport& report) {
     return page;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -7,7 +7,7 @@
 #include "scenarios/report/result/replay_report.hpp"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Returns the page. `trace` is a trace file in binary form. If it is empty, the page begins with
 // runs to choose from. The browser treats the contents of the trace and the report as data, never
@@ -17,4 +17,4 @@ std::string replay_page(ByteView trace, const scenarios::ReplayReport& report);
 // Encodes bytes as base64 (RFC 4648).
 std::string base64(std::string_view bytes);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

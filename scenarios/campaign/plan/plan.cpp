@@ -10,7 +10,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -126,4 +126,4 @@ std::string difference(const Plan& a, const Plan& b) {
     return {};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

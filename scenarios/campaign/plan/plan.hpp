@@ -12,7 +12,7 @@
 #include "scenarios/campaign/plan/untried_features.hpp"
 #include "scenarios/verdict/tally.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Shard 2/3 has the second, the fifth, the eighth seed, and so on.
 struct Shard {
@@ -48,7 +48,7 @@ struct Plan {
     std::string raft_source;       // the options that say where it is, such as "--raft @etcd"
     std::string raft_option;       // as in SimulationOptions
     bool ignores_project = false;  // it names a Raft in a project, and lacks that one's options
-    Guest::Terms terms;
+    rafts::Guest::Terms terms;
     DeclaredFeatures declared;  // empty in a plan of a version before 0.5.0
     std::vector<ScenarioText> scenarios;
     bool asks_for_snapshots = false;             // one of those does; only `run` needs this
@@ -86,4 +86,4 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
 // string if they can.
 std::string difference(const Plan& a, const Plan& b);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

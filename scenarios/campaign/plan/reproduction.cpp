@@ -6,7 +6,7 @@
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds) {
@@ -46,4 +46,4 @@ std::string next_step(std::string_view purpose, const std::string& command) {
     return fmt::format("next, {}\n  {}\n", purpose, printable(command));
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -5,7 +5,7 @@
 
 #include "scenarios/campaign/plan/plan.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The file name that messages use for a scenario that was generated from its seed.
 inline constexpr const char* random_scenario_name = "a random scenario";
@@ -29,4 +29,4 @@ std::string next_step(std::string_view purpose, const std::string& command);
 // The reminder that --verbose prints below a failure and its command.
 inline constexpr const char* advice_to_explain = "next, add --explain to see each step\n";
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -9,7 +9,7 @@
 #include "scenarios/run/observers/checked_files.hpp"
 #include "scenarios/run/observers/feature_watch.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -301,4 +301,4 @@ std::vector<UntriedFeature> untried_features(const DeclaredFeatures& declared,
     return UntriedList(declared, evidence).build();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -10,7 +10,7 @@
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/verdict/tally.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The features of a Raft. A search saves them, because `merge` has no adapter to ask.
 struct DeclaredFeatures {
@@ -38,4 +38,4 @@ struct FeatureEvidence {
 std::vector<UntriedFeature> untried_features(const DeclaredFeatures& declared,
                                              const FeatureEvidence& evidence);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -17,7 +17,7 @@
 #include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
 
@@ -96,7 +96,7 @@ std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& time
 }
 
 void CampaignFolder::write_times(const std::vector<Duration>& times) const {
-    write_file(file(times_name), to_json(times));
+    host::write_file(file(times_name), to_json(times));
 }
 
 Result<ShardProgress> CampaignFolder::read_results(
@@ -124,32 +124,34 @@ Result<ShardProgress> CampaignFolder::read_results(
 // A report can hold any text, so it counts as ours only in a folder that a campaign has used. Such
 // a folder has a lock file or, if a CI server has copied it without hidden files, a valid plan.
 std::vector<Diagnostic> CampaignFolder::foreign_file_errors() const {
-    std::vector<OutputFile> outputs{
-        {path_, page_file(), FileKind::campaign_page, NameSource::derived}};
+    std::vector<host::OutputFile> outputs{
+        {path_, page_file(), host::FileKind::campaign_page, host::NameSource::derived}};
     if (!has(".lock") && !read_plan())
         for (const std::string& name : own_files())
-            outputs.push_back({path_, name, FileKind::other, NameSource::derived});
-    return output_errors({}, outputs);
+            outputs.push_back({path_, name, host::FileKind::other, host::NameSource::derived});
+    return host::output_errors({}, outputs);
 }
 
 // Workers don't inherit this kind of lock, so it ends with the main process.
 std::optional<int> CampaignFolder::lock() {
-    if (const auto errors = foreign_file_errors(); !errors.empty()) return report_errors(errors);
+    if (const auto errors = foreign_file_errors(); !errors.empty())
+        return host::report_errors(errors);
     const bool was_used = has(".lock");
     std::error_code problem;
     fs::create_directories(path_, problem);
     if (problem == std::errc::not_a_directory || problem == std::errc::invalid_argument)
-        return report_errors({about(path_, "cannot create this folder: " + problem.message())});
+        return host::report_errors(
+            {about(path_, "cannot create this folder: " + problem.message())});
     if (!problem) lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
     if (lock_ < 0) {
         const std::string reason = problem ? problem.message() : std::strerror(errno);
-        print_unwritten(fmt::format("cannot write to {}: {}", path_, reason));
+        tools::print_unwritten(fmt::format("cannot write to {}: {}", path_, reason));
         return 0;  // the lost output sets the exit code
     }
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
-        return report_errors({about(path_, "another search is running in this folder")});
-    if (was_used) remove_abandoned_files(path_);
+        return host::report_errors({about(path_, "another search is running in this folder")});
+    if (was_used) host::remove_abandoned_files(path_);
     return std::nullopt;
 }
 
@@ -159,7 +161,7 @@ void CampaignFolder::forget(const char* name) const {
 }
 
 void CampaignFolder::begin(const Plan& plan) {
-    if (!write_file(file(plan_name_), to_json(plan))) return;
+    if (!host::write_file(file(plan_name_), to_json(plan))) return;
     log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (log_ < 0 || ::ftruncate(log_, static_cast<off_t>(log_size_)) != 0) abandon_log();
 }
@@ -168,7 +170,7 @@ void CampaignFolder::append(const RunRecord& record) {
     if (log_ < 0) return;
     const std::string line = to_json(record);
     for (std::string_view rest = line; !rest.empty();) {
-        const ssize_t written = file_calls().write(log_, rest.data(), rest.size());
+        const ssize_t written = host::file_calls().write(log_, rest.data(), rest.size());
         if (written < 0 && errno == EINTR) continue;
         if (written <= 0) return abandon_log();
         rest.remove_prefix(static_cast<std::size_t>(written));
@@ -178,8 +180,8 @@ void CampaignFolder::append(const RunRecord& record) {
 // A later line may fit on the disk again, but --resume would then find a gap in the log.
 void CampaignFolder::abandon_log() {
     const char* reason = std::strerror(errno);
-    print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
+    tools::print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
     if (log_ >= 0) ::close(std::exchange(log_, -1));
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

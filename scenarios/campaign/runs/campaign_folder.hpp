@@ -19,8 +19,9 @@
 
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/campaign/runs/runs.hpp"
+#include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // How far a shard has come.
 struct ShardProgress {
@@ -96,4 +97,4 @@ class CampaignFolder {
     std::size_t log_size_ = 0;  // of its complete lines, when they were read
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -11,13 +11,13 @@
 #include "scenarios/verdict/judge.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
-bool was_killed_from_outside(const programs::Outcome& outcome) {
-    const std::optional<programs::Death>& death = outcome.death;
-    return death && death->cause == programs::Death::Cause::signal && death->code == SIGKILL;
+bool was_killed_from_outside(const workers::Outcome& outcome) {
+    const std::optional<workers::Death>& death = outcome.death;
+    return death && death->cause == workers::Death::Cause::signal && death->code == SIGKILL;
 }
 
 // Turns a finding "exit" into an interruption. At a time limit, Slurm and systemd send SIGTERM to
@@ -35,11 +35,11 @@ void blame_exit_on_interrupt(scenarios::RunResult& result) {
 
 // Prints a line about a run, in place of the progress line.
 void print_about_run(const CampaignRequest& campaign, const RunId& run, const std::string& text) {
-    if (ProgressLine::is_visible()) print_err_bytes("\r\033[K");
-    print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
+    if (tools::ProgressLine::is_visible()) tools::print_err_bytes("\r\033[K");
+    tools::print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
-void report_slow_seed(const CampaignRequest& campaign, const programs::SlowSeed& slow) {
+void report_slow_seed(const CampaignRequest& campaign, const workers::SlowSeed& slow) {
     if (slow.running < campaign.slow_run_after) return;
     print_about_run(
         campaign, campaign.run_of({slow.seed, slow.scenario}),
@@ -49,16 +49,16 @@ void report_slow_seed(const CampaignRequest& campaign, const programs::SlowSeed&
 
 // Prints what an adapter in a shared object has printed, because people debug it that way. The
 // output of a separate program is only stored with its failures.
-void pass_on_output(const programs::Outcome& outcome, const Guest* guest) {
+void pass_on_output(const workers::Outcome& outcome, const rafts::Guest* guest) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
-    if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
+    if (!output.empty() && (guest == nullptr || !guest->is_program()))
+        tools::print_err_bytes(output);
 }
 
 // Returns the answer for a run that killed its worker. The findings before the crash were lost with
 // the worker, so this repeats the run up to that point in another one.
 ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario,
-                                  const programs::Outcome& outcome,
-                                  const SimulationOptions& options,
+                                  const workers::Outcome& outcome, const SimulationOptions& options,
                                   scenarios::SeparationScope reach) {
     const auto attempt = [&](const scenarios::RunOptions& attempt_options) {
         ScenarioAnswer answer = answer_of(outcome);
@@ -83,25 +83,25 @@ void drop_lesser_advice(ScenarioAnswer& answer) {
 
 // Returns how many workers to start at first: one for each 32 runs. With fewer runs, a worker's
 // program may take longer to start than to run them.
-unsigned workers_worth_starting(const std::vector<programs::SeedRange>& work) {
+unsigned workers_worth_starting(const std::vector<workers::SeedRange>& work) {
     constexpr std::uint64_t runs_per_worker = 32;
     constexpr std::uint64_t plenty = 1'000'000;  // so the sum can't overflow
     std::uint64_t runs = 0;
-    for (const programs::SeedRange& seeds : work)
+    for (const workers::SeedRange& seeds : work)
         runs += std::min(seeds.last - seeds.first, plenty) + 1;
     return static_cast<unsigned>((std::min(runs, plenty) + runs_per_worker - 1) / runs_per_worker);
 }
 
 // Returns the pool for the campaign's runs. It uses the persistent workers, if the options have
 // any.
-programs::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
-    programs::PoolOptions pool_options{.jobs = options.jobs,
-                                       .reuses_workers = options.guest == nullptr,
-                                       .is_interrupted = options.is_interrupted,
-                                       .report = campaign.show_progress,
-                                       .report_slow = [&campaign](const programs::SlowSeed& slow) {
-                                           report_slow_seed(campaign, slow);
-                                       }};
+workers::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
+    workers::PoolOptions pool_options{.jobs = options.jobs,
+                                      .reuses_workers = options.guest == nullptr,
+                                      .is_interrupted = options.is_interrupted,
+                                      .report = campaign.show_progress,
+                                      .report_slow = [&campaign](const workers::SlowSeed& slow) {
+                                          report_slow_seed(campaign, slow);
+                                      }};
     if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, pool_options};
     options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
     pool_options.jobs_at_first = workers_worth_starting(campaign.work);
@@ -116,15 +116,15 @@ programs::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions&
 // workers/worker.hpp explains how the seeds get to the workers.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
                   std::vector<Duration>& times) {
-    programs::Pool pool = pool_of(campaign, options);
+    workers::Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
     for (AfterRun next = AfterRun::run; next != AfterRun::nothing;) {
-        const Stopwatch waited;
-        std::optional<programs::Outcome> outcome = pool.next();
+        const tools::Stopwatch waited;
+        std::optional<workers::Outcome> outcome = pool.next();
         if (!outcome) return;
         if (was_killed_from_outside(*outcome))
-            outcome = programs::outcome_alone(
+            outcome = workers::outcome_alone(
                 campaign.task, {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
         pass_on_output(*outcome, options.guest.get());
@@ -164,4 +164,4 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
     }
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

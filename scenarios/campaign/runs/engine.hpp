@@ -8,15 +8,15 @@
 #include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/campaign/runs/scenario_task.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // How a campaign goes on after a run: with the next seed, with the next scenario, or not at all.
 enum class AfterRun : std::uint8_t { run, scenario, nothing };
 
 // The runs to execute, and the callbacks through which a command gets their results.
 struct CampaignRequest {
-    std::vector<programs::SeedRange> work;
-    programs::WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
+    std::vector<workers::SeedRange> work;
+    workers::WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
     // Gets each result, even after Ctrl-C.
     std::function<AfterRun(const RunId&, ScenarioAnswer)> take;
@@ -42,4 +42,4 @@ struct CampaignRequest {
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
                   std::vector<Duration>& times);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -7,7 +7,7 @@
 #include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/verdict/judge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
@@ -23,7 +23,7 @@ constexpr std::uint64_t persistent_batch = 2;
 }  // namespace
 
 RunResult result_in_new_process(const Scenario& scenario, const SimulationOptions& options) {
-    const programs::Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
+    const workers::Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
     result.raft = options.raft();
     return result;
@@ -31,19 +31,19 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 
 // Returns a pool that runs each scenario with its own seed. The "seeds" that the pool counts are
 // indices into `scenarios`. REQUIRES: `scenarios` isn't empty, and outlives the pool.
-programs::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
-                                      const ScenarioTask& task) {
-    const std::vector<programs::SeedRange> work{{0, 0, scenarios.size() - 1}};
-    programs::PoolOptions pool_options{.jobs = options_.jobs,
-                                       .batch = scenarios_per_batch,
-                                       .report = [this](const Activity&) { report_(); }};
+workers::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
+                                     const ScenarioTask& task) {
+    const std::vector<workers::SeedRange> work{{0, 0, scenarios.size() - 1}};
+    workers::PoolOptions pool_options{.jobs = options_.jobs,
+                                      .batch = scenarios_per_batch,
+                                      .report = [this](const Activity&) { report_(); }};
     // The limits on the work don't end a recording, but Ctrl-C does.
     pool_options.is_interrupted = options_.is_interrupted;
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
     // Our own Raft keeps no state between runs, and a fork costs more than most of them.
     if (options_.guest == nullptr && options_.persistent_workers == nullptr)
-        options_.persistent_workers = std::make_shared<programs::PersistentWorkers>();
-    if (programs::PersistentWorkers* workers = options_.persistent_workers.get()) {
+        options_.persistent_workers = std::make_shared<workers::PersistentWorkers>();
+    if (workers::PersistentWorkers* workers = options_.persistent_workers.get()) {
         // These workers may have been forked before `scenarios` existed, so each run is sent to
         // them as an input. No run comes without one, so the task for a search stays empty.
         if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
@@ -53,9 +53,9 @@ programs::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
         };
         return {work, *workers, pool_options};
     }
-    const programs::WorkerTask run_seed = task_of(scenarios, task);
-    const programs::WorkerTask run_scenario = [&scenarios,
-                                               run_seed](const programs::Assignment& assignment) {
+    const workers::WorkerTask run_seed = task_of(scenarios, task);
+    const workers::WorkerTask run_scenario = [&scenarios,
+                                              run_seed](const workers::Assignment& assignment) {
         const std::uint64_t index = assignment.seed;
         return run_seed({index, scenarios[index].setup.seed, assignment.should_stop});
     };
@@ -68,11 +68,11 @@ programs::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
 void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
                        const std::function<bool(const RunResult&)>& next) {
     if (scenarios.empty()) return;
-    ScenarioTask task{tools::run_options(options_)};
+    ScenarioTask task{run_options(options_)};
     task.options.max_events = std::min(task.options.max_events, bounds.events);
     task.options.until = bounds.time;
-    programs::Pool pool = pool_for(scenarios, task);
-    while (const std::optional<programs::Outcome> outcome = pool.next()) {
+    workers::Pool pool = pool_for(scenarios, task);
+    while (const std::optional<workers::Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
         // `outcome->seed` is an index, which answer_of() takes for the seed if the worker has died.
@@ -118,10 +118,10 @@ bool PoolExecutor::is_applicable(const Scenario& scenario) const {
 sim::Trace PoolExecutor::record(const Scenario& scenario) {
     const std::vector<Scenario> only{scenario};
     const ScenarioTask task{.options = run_options(options_), .is_recorded = true};
-    programs::Outcome outcome = *pool_for(only, task).next();
+    workers::Outcome outcome = *pool_for(only, task).next();
     outcome.seed = scenario.setup.seed;
     const Bytes binary = trace_of(outcome, only, task.options);
     return binary.empty() ? sim::Trace() : trace_in(binary);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

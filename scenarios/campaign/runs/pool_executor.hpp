@@ -12,7 +12,7 @@
 #include "scenarios/report/calls/recorded_run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Runs the scenario with its own seed in a new process, and returns the result.
 scenarios::RunResult result_in_new_process(const scenarios::Scenario& scenario,
@@ -52,8 +52,8 @@ class PoolExecutor : public scenarios::Executor {
     std::uint64_t events_for_other_seeds() const override;
 
   private:
-    programs::Pool pool_for(const std::vector<scenarios::Scenario>& scenarios,
-                            const ScenarioTask& task);
+    workers::Pool pool_for(const std::vector<scenarios::Scenario>& scenarios,
+                           const ScenarioTask& task);
     void count(const scenarios::RunResult& result);
 
     SimulationOptions options_;
@@ -64,4 +64,4 @@ class PoolExecutor : public scenarios::Executor {
     scenarios::Cutoff cutoff_ = scenarios::Cutoff::none;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

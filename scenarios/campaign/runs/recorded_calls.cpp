@@ -19,7 +19,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::CallPart;
 using scenarios::Finding;
@@ -65,7 +65,7 @@ class CallPartWriter {
     std::uint64_t size_ = 0;
 };
 
-std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
+std::vector<CallPart> call_parts_in(const adapters::CapturedOutput& file) {
     std::uint64_t size = 0;
     std::array<std::uint8_t, sizeof size> header{};
     if (::pread(file.file(), header.data(), header.size(), 0) > 0) size = load_le64(header.data());
@@ -81,7 +81,7 @@ std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
 
 // Returns the death or the internal error that ended a repetition of the `original` run, unless the
 // original ended in the same way.
-std::optional<Finding> unexpected_end(const programs::Outcome& repetition,
+std::optional<Finding> unexpected_end(const workers::Outcome& repetition,
                                       const RunResult& original) {
     const RunResult repeated = answer_of(repetition).result;
     if (!repetition.death && repeated.verdict != scenarios::Verdict::internal_error)
@@ -112,25 +112,25 @@ Finding recording_error(const Finding& end, std::string_view recorded) {
 // server, the fault is Whitewater's, and `run.recording_error` says so.
 std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options) {
-    const programs::CapturedOutput calls;
+    const adapters::CapturedOutput calls;
     const std::vector<scenarios::Scenario> only_scenario{run.scenario};
-    const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
+    const workers::WorkerTask task = [&](const workers::Assignment& assignment) {
         CallPartWriter writer(calls.file());
         const auto on_call = [&writer](const CallPart& part) { writer.add(part); };
         return task_of(only_scenario,
                        {.options = options, .is_recorded = true, .on_call = on_call})(assignment);
     };
-    const programs::Assignment assignment{0, run.scenario.setup.seed, is_grace_over};
-    programs::Outcome outcome = programs::outcome_alone(task, assignment);
+    const workers::Assignment assignment{0, run.scenario.setup.seed, host::is_grace_over};
+    workers::Outcome outcome = workers::outcome_alone(task, assignment);
     const auto was_stopped = [&] {
-        return is_interrupted() && was_interrupted(answer_of(outcome).result);
+        return host::is_interrupted() && was_interrupted(answer_of(outcome).result);
     };
     if (was_stopped()) return std::nullopt;
     run.calls = call_parts_in(calls);
     if (const std::optional<Finding> first_end = unexpected_end(outcome, run.result)) {
-        const programs::WorkerTask untapped =
+        const workers::WorkerTask untapped =
             task_of(only_scenario, {.options = options, .is_recorded = true});
-        outcome = programs::outcome_alone(untapped, assignment);
+        outcome = workers::outcome_alone(untapped, assignment);
         if (was_stopped()) return std::nullopt;
         const std::optional<Finding> second_end = unexpected_end(outcome, run.result);
         // The adapter may crash in code that only a recorded run reaches, such as its logging. That
@@ -144,14 +144,14 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
         if (is_ours && second_end) return Bytes();  // even the trace alone can't be recorded
     }
     Bytes binary = trace_of(outcome, only_scenario, options);
-    if (binary.empty() && is_grace_over()) return std::nullopt;
+    if (binary.empty() && host::is_grace_over()) return std::nullopt;
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
 }
 
 int report_internal_error(const Finding& error) {
-    print_err("internal error: {}\n", printable(error.sentence));
+    tools::print_err("internal error: {}\n", printable(error.sentence));
     return exit_code(error.verdict);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -10,7 +10,7 @@
 #include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::all_budgets;
 
@@ -177,7 +177,7 @@ std::string to_json(const Plan& plan) {
     json["raft_name"] = plan.raft_name;
     json["raft_option"] = plan.raft_source;
     if (plan.ignores_project) json["ignores_project"] = true;
-    if (plan.terms != Guest::Terms()) json["raft_flags"] = plan.terms.flags();
+    if (plan.terms != rafts::Guest::Terms()) json["raft_flags"] = plan.terms.flags();
     json["features"] = plan.declared.names;
     if (plan.declared.is_whole) json["whole_server"] = true;
     if (!plan.declared.files_option.empty()) json["files_option"] = plan.declared.files_option;
@@ -321,4 +321,4 @@ std::vector<Diagnostic> add_times(const std::string& name, std::vector<Duration>
     });
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

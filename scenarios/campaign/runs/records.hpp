@@ -7,7 +7,7 @@
 #include "scenarios/campaign/plan/plan.hpp"
 #include "scenarios/campaign/runs/runs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Return one line, with its line break.
 std::string to_json(const Plan& plan);
@@ -19,4 +19,4 @@ Result<Plan> plan_in_file(const std::string& name);
 Result<RunRecord> parse_record(std::string_view text, const Place& place);
 std::vector<Diagnostic> add_times(const std::string& name, std::vector<Duration>& times);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

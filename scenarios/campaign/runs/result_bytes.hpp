@@ -10,7 +10,7 @@
 #include "scenarios/triage/version.hpp"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 inline auto fields_of(scenarios::Aliases& aliases) {
     return std::tie(aliases.name, aliases.signature, aliases.former_ids);
@@ -123,4 +123,4 @@ Value read_value(Reader& reader) {
     return value;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

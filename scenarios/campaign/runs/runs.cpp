@@ -24,7 +24,7 @@
 #include "scenarios/triage/project/retry.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
@@ -110,7 +110,7 @@ bool is_measured(std::uint64_t seed) {
 
 // Like simulate(), but the answer's field `trace` has the features that worked, for record_of().
 ScenarioAnswer simulate_with_features(const Scenario& scenario, ScenarioTask task,
-                                      const programs::Assignment& assignment) {
+                                      const workers::Assignment& assignment) {
     FeatureUseSink features(nullptr);
     task.options.recording = &features;
     ScenarioAnswer answer = simulate(scenario, task, assignment);
@@ -215,10 +215,10 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
 
 // An adapter saves its counters after each run, because the next one may kill it. A program learns
 // the folder before its first run, so that it can also save them when it panics.
-programs::WorkerTask saving_coverage(const programs::WorkerTask& task,
-                                     const std::shared_ptr<Guest>& guest,
-                                     const std::string& counters) {
-    return [task, guest, counters](const programs::Assignment& assignment) {
+workers::WorkerTask saving_coverage(const workers::WorkerTask& task,
+                                    const std::shared_ptr<rafts::Guest>& guest,
+                                    const std::string& counters) {
+    return [task, guest, counters](const workers::Assignment& assignment) {
         if (guest->is_program() && activity().program == Activity::Program::none)
             guest->save_coverage(counters);
         Bytes answer = task(assignment);
@@ -277,7 +277,7 @@ Scenario Runs::scenario_to_run(const RunId& run) const {
 }
 
 ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
-                             const programs::Assignment& assignment) const {
+                             const workers::Assignment& assignment) const {
     ScenarioTask task{
         .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
     // The budgets assume that all servers have the same settings.
@@ -306,8 +306,8 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     return answer;
 }
 
-programs::WorkerTask Runs::task() const {
-    return [this](const programs::Assignment& assignment) {
+workers::WorkerTask Runs::task() const {
+    return [this](const workers::Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario_to_run(run);
         ScenarioAnswer latest_failed;
@@ -325,7 +325,7 @@ programs::WorkerTask Runs::task() const {
 }
 
 RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const {
-    RunRecord record = tools::record_of(run, answer);
+    RunRecord record = record_of(run, answer);
     record.is_of_search = true;
     RunResult& result = record.result;
     // Drop the times of findings, because the log doesn't store them. A resumed or merged search
@@ -372,4 +372,4 @@ OriginalRun SearchSource::original(const RunId& run) const {
     return {runs_->scenario(run), runs_->options()};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -10,8 +10,9 @@
 #include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "scenarios/verdict/judge.hpp"
+#include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The result of one run, as a campaign counts it. A search logs it as one line of JSON.
 struct RunRecord {
@@ -48,9 +49,9 @@ struct RunRecord {
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 // Returns a task that also lets the guest save its coverage in the folder `counters`.
-programs::WorkerTask saving_coverage(const programs::WorkerTask& task,
-                                     const std::shared_ptr<Guest>& guest,
-                                     const std::string& counters);
+workers::WorkerTask saving_coverage(const workers::WorkerTask& task,
+                                    const std::shared_ptr<rafts::Guest>& guest,
+                                    const std::string& counters);
 
 class Runs {
   public:
@@ -66,7 +67,7 @@ class Runs {
 
     // Returns the task for the workers. In place of a seed, it takes the run's number in the
     // campaign.
-    programs::WorkerTask task() const;
+    workers::WorkerTask task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
     scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
@@ -75,7 +76,7 @@ class Runs {
   private:
     ScenarioAnswer attempt(const scenarios::Scenario& scenario,
                            const scenarios::RunOptions& options,
-                           const programs::Assignment& assignment) const;
+                           const workers::Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
     scenarios::Scenario scenario_to_run(const RunId& run) const;
     bool is_drawn(const RunId& run) const;
@@ -129,4 +130,4 @@ class SearchSource final : public RunSource {
     const Runs* runs_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -17,7 +17,7 @@
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::Finding;
 using scenarios::RunOptions;
@@ -69,7 +69,7 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
 // the faults and features of a failed run, and the situations. Each of these needs a sink for the
 // events. The sinks form a chain: each new one passes the events on to the previous `recording`.
 ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
-                            const programs::Assignment& assignment) {
+                            const workers::Assignment& assignment) {
     sim::Trace trace;
     std::optional<sim::BinaryRecording> recording;
     RunOptions options = task.options;
@@ -106,7 +106,7 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
 // listener, because it can't take events back. So a search first tries a single pass, and starts
 // over only if the audit finds something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
-                        const programs::Assignment& assignment) {
+                        const workers::Assignment& assignment) {
     if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
     if (task.wants_ingredients && !task.is_recorded && task.options.raft.empty()) {
         ScenarioTask quick = task;
@@ -165,8 +165,8 @@ Bytes to_bytes(const ScenarioAnswer& answer) {
     return bytes;
 }
 
-programs::WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
-    return [&scenarios, task](const programs::Assignment& assignment) {
+workers::WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
+    return [&scenarios, task](const workers::Assignment& assignment) {
         const Scenario& scenario = scenarios[assignment.scenario];
         // A violation that the scenario expects is no failure, so it isn't worth more runs.
         if (!task.reach || scenario.setup.must)
@@ -182,7 +182,7 @@ programs::WorkerTask task_of(const std::vector<Scenario>& scenarios, const Scena
 
 // Decodes what to_bytes() wrote in the worker. A dead worker has sent nothing, so its result is
 // made from the activity that it left in shared memory.
-ScenarioAnswer answer_of(const programs::Outcome& outcome) {
+ScenarioAnswer answer_of(const workers::Outcome& outcome) {
     ScenarioAnswer answer;
     if (!outcome.death.has_value()) {
         Reader reader(outcome.answer);
@@ -201,7 +201,7 @@ ScenarioAnswer answer_of(const programs::Outcome& outcome) {
     }
     const Activity& activity = outcome.death->activity;
     RunResult& result = answer.result =
-        result_with(programs::finding_for(*outcome.death), outcome.seed);
+        result_with(workers::finding_for(*outcome.death), outcome.seed);
     result.standard_error = outcome.death->output;
     result.figures.ended = activity.now;
     // recover_lost_findings() ends its repetition of the run at this step.
@@ -211,8 +211,8 @@ ScenarioAnswer answer_of(const programs::Outcome& outcome) {
 }
 
 ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioTask& task,
-                         const programs::Assignment& assignment) {
-    const programs::Outcome outcome = programs::outcome_alone(task_of(scenarios, task), assignment);
+                         const workers::Assignment& assignment) {
+    const workers::Outcome outcome = workers::outcome_alone(task_of(scenarios, task), assignment);
     ScenarioAnswer answer = answer_of(outcome);
     // A worker that survived has already ranked its findings. Ranking them again would put a mere
     // wrong step, which `raft audit on` reports, before a broken rule of Raft.
@@ -223,28 +223,27 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
 }
 
 Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,
-               const programs::Assignment& assignment) {
-    const programs::WorkerTask whole =
-        task_of(scenarios, {.options = options, .is_recorded = true});
-    return trace_of(programs::outcome_alone(whole, assignment), scenarios, options);
+               const workers::Assignment& assignment) {
+    const workers::WorkerTask whole = task_of(scenarios, {.options = options, .is_recorded = true});
+    return trace_of(workers::outcome_alone(whole, assignment), scenarios, options);
 }
 
 // Returns the recorded trace. A worker that died took its trace with it, so this records the run
 // again, and ends it just before the fatal event.
-Bytes trace_of(const programs::Outcome& outcome, const std::vector<Scenario>& scenarios,
+Bytes trace_of(const workers::Outcome& outcome, const std::vector<Scenario>& scenarios,
                const RunOptions& options) {
     ScenarioAnswer answer = answer_of(outcome);
     if (was_interrupted(answer.result)) return {};
     if (!outcome.death.has_value()) return std::move(answer.trace);
-    const programs::Death& death = *outcome.death;
+    const workers::Death& death = *outcome.death;
     if (death.activity.steps == 0) return {};
     ScenarioTask partial{.options = options, .is_recorded = true};
     partial.options.watch = [&death](const kv::Cluster& cluster) {
         if (cluster.world().steps() >= death.activity.steps)
-            throw EndOfRecording{programs::finding_for(death)};
+            throw EndOfRecording{workers::finding_for(death)};
     };
-    const programs::Assignment assignment{outcome.scenario, outcome.seed, is_grace_over};
-    answer = answer_of(programs::outcome_alone(task_of(scenarios, partial), assignment));
+    const workers::Assignment assignment{outcome.scenario, outcome.seed, host::is_grace_over};
+    answer = answer_of(workers::outcome_alone(task_of(scenarios, partial), assignment));
     return was_interrupted(answer.result) ? Bytes() : std::move(answer.trace);
 }
 
@@ -264,9 +263,9 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
 
 // Reads the values in the order in which encode_persistent_run() writes them, and runs that
 // scenario. Only the runs of the campaign itself come without an input, and `search` runs those.
-programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
-                                     programs::WorkerTask search) {
-    return [options, search = std::move(search)](const programs::Assignment& assignment) {
+workers::WorkerTask persistent_task(const scenarios::RunOptions& options,
+                                    workers::WorkerTask search) {
+    return [options, search = std::move(search)](const workers::Assignment& assignment) {
         if (assignment.input.empty()) return search(assignment);
         Reader reader(assignment.input);
         const auto text = read_value<std::string>(reader);
@@ -282,7 +281,7 @@ programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
             parsed->source.has_storm_limit = has_storm_limit;
             const std::vector<scenarios::Scenario> only{*parsed};
             // The pool's "seed" is only an index here. The real seed is in the scenario's text.
-            const programs::Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
+            const workers::Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
             return task_of(only, task)(own_seed);
         }
         // The search for a failure's consequences varies settings without checking that the steps
@@ -315,14 +314,14 @@ std::string outcome_of(const RunResult& result) {
 // repetition shows more, it replaces `result`. Returns the faults and features that the run had.
 scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
                                              scenarios::RunOptions options,
-                                             const programs::Assignment& assignment,
+                                             const workers::Assignment& assignment,
                                              RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
     // Another verdict means Ctrl-C or a kill from outside. Before the first step, nothing was lost.
     if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
     const ScenarioTask task{.options = std::move(options), .wants_ingredients = true};
-    const programs::Outcome repetition = programs::outcome_alone(
+    const workers::Outcome repetition = workers::outcome_alone(
         task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(repetition);
     RunResult& repeated = answer.result;
@@ -350,7 +349,7 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
 // global counter may fail as the fifth run of a process, and pass as the first. The seed alone
 // wouldn't reproduce that, so `result` gets a finding that says so.
 void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
-                            const ScenarioTask& task, const programs::Assignment& assignment,
+                            const ScenarioTask& task, const workers::Assignment& assignment,
                             RunResult& result) {
     if (was_interrupted(result)) return;
     const RunResult alone = run_alone(scenarios, task, assignment).result;
@@ -375,4 +374,4 @@ bool depends_on_earlier_runs(const Finding& finding) {
     return finding.kind.is(scenarios::Variant::keeps_state);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

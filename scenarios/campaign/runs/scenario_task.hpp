@@ -10,7 +10,7 @@
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/workers/pool.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // How to run each seed.
 struct ScenarioTask {
@@ -42,7 +42,7 @@ struct ScenarioAnswer {
 // Runs one seed in this process. Unlike run_and_separate_failures(), it never repeats the run to
 // separate its failures.
 ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
-                        const programs::Assignment& assignment);
+                        const workers::Assignment& assignment);
 
 // A function that runs one fixed scenario and seed with the given options.
 using Attempt = std::function<ScenarioAnswer(const scenarios::RunOptions&)>;
@@ -56,31 +56,31 @@ Bytes to_bytes(const ScenarioAnswer& answer);
 
 // Returns the task for a pool. SeedRange::scenario is an index into `scenarios`, which must outlive
 // the task.
-programs::WorkerTask task_of(const std::vector<scenarios::Scenario>& scenarios,
-                             const ScenarioTask& task);
+workers::WorkerTask task_of(const std::vector<scenarios::Scenario>& scenarios,
+                            const ScenarioTask& task);
 
 // Decodes the answer of task_of(). If the worker died, the result has a finding that says how.
-ScenarioAnswer answer_of(const programs::Outcome& outcome);
+ScenarioAnswer answer_of(const workers::Outcome& outcome);
 
 // Recovers the findings that were lost with a dead worker. Say n1 overwrites a committed entry, and
 // panics later: answer_of() knows only the panic. So this repeats the run up to the fatal event,
 // and replaces `result` if that shows more. Returns the faults and features that the run had.
 scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
                                              scenarios::RunOptions options,
-                                             const programs::Assignment& assignment,
+                                             const workers::Assignment& assignment,
                                              scenarios::RunResult& result);
 
 // Runs one seed alone in a new process.
 ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
-                         const ScenarioTask& task, const programs::Assignment& assignment);
+                         const ScenarioTask& task, const workers::Assignment& assignment);
 
 // Returns the trace of one seed. If the run kills its worker, the trace ends before that event. If
 // that was the first event, or if Ctrl-C has ended the run, the trace is empty.
 Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
-               const scenarios::RunOptions& options, const programs::Assignment& assignment);
+               const scenarios::RunOptions& options, const workers::Assignment& assignment);
 // Returns the trace in the outcome of a recorded task. If the worker died, records the run again up
 // to the fatal event.
-Bytes trace_of(const programs::Outcome& outcome, const std::vector<scenarios::Scenario>& scenarios,
+Bytes trace_of(const workers::Outcome& outcome, const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options);
 
 // Reads a binary trace that was just recorded.
@@ -89,7 +89,7 @@ sim::Trace trace_in(const Bytes& binary);
 // Repeats a failed run alone in a new process. If the outcome differs, adds a finding that says so,
 // and the verdict becomes `nondeterministic`. REQUIRES: the task isn't recorded.
 void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
-                            const ScenarioTask& task, const programs::Assignment& assignment,
+                            const ScenarioTask& task, const workers::Assignment& assignment,
                             scenarios::RunResult& result);
 
 // Returns true if confirm_in_new_process() has found that the run goes differently alone. Then only
@@ -104,7 +104,7 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
 
 // Returns a task that runs the scenario in an input from encode_persistent_run(). It passes an
 // assignment without an input to `search`.
-programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
-                                     programs::WorkerTask search);
+workers::WorkerTask persistent_task(const scenarios::RunOptions& options,
+                                    workers::WorkerTask search);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -9,7 +9,7 @@
 #include "raft/interface/consensus.hpp"
 #include "scenarios/host/text_lines.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -180,4 +180,4 @@ std::string SituationGrowth::text() const {
     return text;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -31,7 +31,7 @@
 #include "scenarios/verdict/tally.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // A number that differs for any two situations.
 using SituationId = std::uint32_t;
@@ -96,4 +96,4 @@ class SituationGrowth {
     std::size_t unmeasured_ = 0;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

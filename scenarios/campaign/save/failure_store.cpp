@@ -15,9 +15,10 @@
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::FailedRun;
 using scenarios::RunResult;
@@ -26,7 +27,7 @@ namespace {
 
 // Returns options whose runs outlast Ctrl-C for a moment, so that a failure still gets its files.
 SimulationOptions outlasting_interrupts(SimulationOptions options) {
-    options.is_interrupted = is_grace_over;
+    options.is_interrupted = host::is_grace_over;
     return options;
 }
 
@@ -37,7 +38,7 @@ bool has_only_first_files(const std::string& folder) {
         const std::string name = file.filename();
         return name == scenario || name == verdict || name == standard_error;
     };
-    const Result<std::vector<std::string>> files = entries_of(folder);
+    const Result<std::vector<std::string>> files = host::entries_of(folder);
     return files && std::ranges::all_of(*files, is_first_file);
 }
 
@@ -106,9 +107,9 @@ void FailureStore::announce(const FailedRun& failed, const char* opening) {
     line_.clear();
     const Plan& plan = campaign_.summary.plan();
     const std::size_t index = failed.run.scenario;
-    print_err("{}seed {}{} {}fails: {}\n", opening, failed.run.seed,
-              plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
-              failed.is_later() ? "also " : "", failed.finding.id);
+    tools::print_err("{}seed {}{} {}fails: {}\n", opening, failed.run.seed,
+                     plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
+                     failed.is_later() ? "also " : "", failed.finding.id);
     last_announced_id_ = failed.finding.id;
 }
 
@@ -168,7 +169,7 @@ void FailureStore::add_reports() {
 // case the search is killed, but the summary names only seed 3. A shard can't know which of the two
 // `merge` will name, so it completes both folders instead.
 void FailureStore::remove_unlisted(const Digest& digest) {
-    if (campaign_.summary.plan().shard.count > 1 && !is_interrupted()) return add_reports();
+    if (campaign_.summary.plan().shard.count > 1 && !host::is_interrupted()) return add_reports();
     std::set<std::string> listed;
     for (const ListedFailure& failure : digest.failures) listed.insert(failure.folder);
     // An interrupted `explore` has yet to shrink these.
@@ -177,7 +178,7 @@ void FailureStore::remove_unlisted(const Digest& digest) {
     std::erase_if(examples_, [&listed](const auto& saved) {
         const std::string& folder = saved.first;
         if (listed.contains(folder) || !has_only_first_files(folder)) return false;
-        remove_at_once(folder);
+        host::remove_at_once(folder);
         return true;
     });
 }
@@ -189,7 +190,7 @@ void FailureStore::shrink_most_severe() {
     line_.clear();
     const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
     if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
-        print_err("shrinking {}\n", id);
+        tools::print_err("shrinking {}\n", id);
     shrink(failed);
 }
 
@@ -213,7 +214,7 @@ void FailureStore::shrink(const FailedRun& failed) {
     example_of(failed).shrunk = shrunk;
     if (options_.has_causes) unprinted_ = failed;  // `run` has printed the failure already
     if (shrunk->cutoff != scenarios::Cutoff::none)
-        print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
+        tools::print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
     note_recording_error(writer);
     line_.clear();
 }
@@ -226,7 +227,8 @@ void FailureStore::print_shrunk() {
     entry.folder = failed.folder;
     entry.resembles = similar_upstream_bugs(campaign_.summary.plan().raft_name, entry);
     line_.clear();
-    print_err_wrapped("\n" + paragraph_of(entry, terminal_width(STDERR_FILENO)));
+    tools::print_err_wrapped("\n" +
+                             tools::paragraph_of(entry, host::terminal_width(STDERR_FILENO)));
     last_announced_id_.clear();
 }
 
@@ -269,7 +271,7 @@ FailureFolder FailureStore::save_example(FailedRun failed, const std::function<b
     const bool is_due = shrinks(failed) && !is_finished(failed);
     if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
         print_shrunk();
-        print_err("shrinking {}\n", failed.folder);
+        tools::print_err("shrinking {}\n", failed.folder);
         shrink(failed);
     }
     return FailureFolder(failed.folder);
@@ -299,7 +301,7 @@ void FailureStore::update_saved_suspects() {
         if (is_suspect(saved)) return false;
         // Somebody may have shrunk the failure, and edited that, before the test was resumed.
         if (FailureFolder(saved.folder).has(failure_files::shrunk)) return true;
-        remove_at_once(saved.folder);
+        host::remove_at_once(saved.folder);
         names_.release(saved.folder);
         return true;
     });
@@ -351,4 +353,4 @@ std::string FolderNames::reserve(const FailedRun& failed, const std::string& ste
     return {};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

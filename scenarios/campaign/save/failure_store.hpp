@@ -21,7 +21,7 @@
 #include "scenarios/triage/failure_classifier.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // How a command saves its failures.
 struct SaveOptions {
@@ -82,7 +82,7 @@ class FailureStore {
         scenarios::FailureClassifier& classifier;
         Summary& summary;
         std::optional<PageFile>& page;
-        ProgressLine& line;
+        tools::ProgressLine& line;
     };
     FailureStore(Campaign campaign, SaveOptions options) : campaign_(campaign), options_(options) {}
 
@@ -140,7 +140,7 @@ class FailureStore {
 
     Campaign campaign_;
     const RunSource& source_ = campaign_.source;
-    ProgressLine& line_ = campaign_.line;
+    tools::ProgressLine& line_ = campaign_.line;
     SaveOptions options_;
     FolderNames names_{source_, campaign_.summary, options_};
     std::map<std::string, scenarios::FailedRun> saved_suspects_;  // by ID
@@ -154,4 +154,4 @@ class FailureStore {
     bool has_recording_error_ = false;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

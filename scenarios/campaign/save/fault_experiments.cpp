@@ -7,7 +7,7 @@
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/run/missing_features.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -26,21 +26,21 @@ std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& 
     };
     const std::size_t count = experiments.inert_faults.size();
     // The "seeds" that the pool counts are the indices of the experiments.
-    const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
+    const workers::WorkerTask task = [&](const workers::Assignment& assignment) {
         return to_bytes(simulate(scenario, {options_for(assignment.seed)},
                                  {0, options.seed, assignment.should_stop}));
     };
     const auto deadline = std::chrono::steady_clock::now() + time_for_experiments;
     const auto end_if_late = [deadline] {
-        if (is_interrupted() || std::chrono::steady_clock::now() > deadline)
+        if (host::is_interrupted() || std::chrono::steady_clock::now() > deadline)
             throw ExperimentsEnded{};
         return false;
     };
     std::vector<scenarios::RunResult> results;
     try {
-        programs::Pool pool({{0, 0, count - 1}}, task,
-                            {.batch = count, .is_interrupted = end_if_late});
-        while (const std::optional<programs::Outcome> outcome = pool.next()) {
+        workers::Pool pool({{0, 0, count - 1}}, task,
+                           {.batch = count, .is_interrupted = end_if_late});
+        while (const std::optional<workers::Outcome> outcome = pool.next()) {
             scenarios::RunResult result = answer_of(*outcome).result;
             if (outcome->death)
                 recover_lost_findings(scenario, options_for(outcome->seed),
@@ -78,4 +78,4 @@ std::vector<scenarios::TestedFault> experiment_with_faults(
     return experiment_with_faults(trace, explanation, *scenario, options);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

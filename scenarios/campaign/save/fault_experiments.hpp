@@ -7,7 +7,7 @@
 #include "scenarios/report/result/needed_faults.hpp"
 #include "scenarios/run/setup/run_options.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Returns the faults of the run that `trace` has recorded, and whether its failure needs them.
 // Returns none if the scenario and the options, with the trace's seed, give another run.
@@ -21,4 +21,4 @@ std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& tra
 std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& trace,
                                                            const explain::Explanation& explanation);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -32,7 +32,7 @@
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -346,9 +346,11 @@ FirstDifference describe_difference(ComparedCall call, const sim::Record& event)
     // A status is listed like an action, because the versions may differ in nothing else.
     for (VersionAnswer* answer : {&call.change, &call.base})
         if (!answer->status.empty()) answer->actions.push_back(answer->status);
-    std::vector<std::string> only_change = without_lines(call.change.actions, call.base.actions);
-    std::vector<std::string> only_base = without_lines(call.base.actions, call.change.actions);
-    const std::vector<std::string> both = without_lines(call.change.actions, only_change);
+    std::vector<std::string> only_change =
+        host::without_lines(call.change.actions, call.base.actions);
+    std::vector<std::string> only_base =
+        host::without_lines(call.base.actions, call.change.actions);
+    const std::vector<std::string> both = host::without_lines(call.change.actions, only_change);
     for (std::vector<std::string>* actions : {&only_change, &only_base})
         if (actions->empty()) actions->emplace_back("nothing else");
     const std::string input =
@@ -377,7 +379,7 @@ class CallCounter {
     }
 
   private:
-    programs::CapturedOutput file_;
+    adapters::CapturedOutput file_;
 };
 
 class SideBySideRun {
@@ -397,15 +399,15 @@ class SideBySideRun {
     // version crashes the worker in a call, the run is repeated, and only the old one gets that
     // call.
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
-        const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
+        const workers::WorkerTask task = [&](const workers::Assignment& assignment) {
             return answer(lenient_from, assignment);
         };
-        const programs::Assignment assignment{0, scenario_.setup.seed, is_grace_over};
+        const workers::Assignment assignment{0, scenario_.setup.seed, host::is_grace_over};
         fatal_call_ = 0;  // none, because calls count from 1
-        programs::Outcome outcome = programs::outcome_alone(task, assignment);
+        workers::Outcome outcome = workers::outcome_alone(task, assignment);
         if (outcome.death) {
             fatal_call_ = counter_.count();
-            outcome = programs::outcome_alone(task, assignment);
+            outcome = workers::outcome_alone(task, assignment);
         }
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader reader(outcome.answer);
@@ -419,7 +421,7 @@ class SideBySideRun {
   private:
     // Runs in the worker: simulates the scenario with both versions side by side. Returns the first
     // difference as find() reads it, or no bytes if there is none.
-    Bytes answer(std::uint64_t lenient_from, const programs::Assignment& assignment) const {
+    Bytes answer(std::uint64_t lenient_from, const workers::Assignment& assignment) const {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
         sim::Record event;
@@ -477,4 +479,4 @@ std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& sc
     return later && !is_too_late(later->time) ? later->difference : exact->difference;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

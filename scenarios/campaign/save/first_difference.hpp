@@ -10,7 +10,7 @@
 
 #include "scenarios/campaign/options/simulation_options.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 struct FirstDifference {
     sim::Seq event = 0;    // in the change's trace: the call's input, or the event before it
@@ -29,4 +29,4 @@ std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& sc
                                                    const scenarios::RunResult& failed,
                                                    const SimulationOptions& options);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

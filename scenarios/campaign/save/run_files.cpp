@@ -23,7 +23,7 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
@@ -31,7 +31,7 @@ using scenarios::Scenario;
 namespace {
 
 void write(const std::string& name, std::string_view contents, const std::string& remark) {
-    if (write_file(name, contents)) print_err("wrote {} ({})\n", name, remark);
+    if (host::write_file(name, contents)) tools::print_err("wrote {} ({})\n", name, remark);
 }
 
 // Writes the Raft's standard error to TRACE.stderr, unless the trace goes to a device or a pipe.
@@ -41,7 +41,7 @@ void write_standard_error(const std::string& trace_file, const std::string& text
     const bool is_file = type == std::filesystem::file_type::regular ||
                          type == std::filesystem::file_type::not_found;
     if (!text.empty() && !trace_file.empty() && trace_file != "-" && is_file)
-        write(standard_error_file(trace_file), text, "what the Raft wrote to standard error");
+        write(host::standard_error_file(trace_file), text, "what the Raft wrote to standard error");
 }
 
 std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles::Rank rank) {
@@ -86,7 +86,7 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
         const scenarios::Finding& first = result.findings.front();
         opening.losses = {first.summary.empty() ? first.sentence : first.summary};
     }
-    return to_text(opening, 2, explanation_width());
+    return to_text(opening, 2, tools::explanation_width());
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
 const Bytes& RunFiles::binary(scenarios::RunId run) {
     if (!kept_ || kept_->first != run)
         keep(run, trace_of(options_.scenarios, run_options(options_),
-                           {run.scenario, run.seed, is_grace_over}));
+                           {run.scenario, run.seed, host::is_grace_over}));
     return kept_->second;
 }
 
@@ -122,8 +122,9 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     write_standard_error(options_.trace_file, result.standard_error);
     const Bytes& trace = binary({result.seed, scenario});
     if (trace.empty()) {
-        print_err("cannot record seed {}, because {}\n", result.seed,
-                  is_grace_over() ? "of the interrupt" : "its first event ended the process");
+        tools::print_err(
+            "cannot record seed {}, because {}\n", result.seed,
+            host::is_grace_over() ? "of the interrupt" : "its first event ended the process");
         return;
     }
     if (!options_.trace_file.empty())
@@ -133,19 +134,18 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     const explain::Explanation explanation = explanation_of(events);
     scenarios::ReplayReport report = replay_report_of(events, result, explanation, reproduction);
     report.faults = faults_of({result.seed, scenario}, events, explanation);
-    tools::write(options_.html_file, replay_page(trace, report),
-                 run_remark + "open it in a browser");
+    write(options_.html_file, replay_page(trace, report), run_remark + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
     const std::string& file = options_.trace_file;
-    if (!file.ends_with(".jsonl")) return tools::write(file, as_text(trace), remark);
+    if (!file.ends_with(".jsonl")) return write(file, as_text(trace), remark);
     // The text repeats each value that was read, so it may be far larger than the trace.
-    FileWriter writer(file);
+    host::FileWriter writer(file);
     sim::write_jsonl(trace_in(trace), [&writer](std::string_view text) { writer.write(text); });
     if (const std::string problem = writer.commit(); !problem.empty())
-        return print_unwritten(problem);
-    print_err("wrote {} ({})\n", file, remark);
+        return tools::print_unwritten(problem);
+    tools::print_err("wrote {} ({})\n", file, remark);
 }
 
 std::string RunFiles::unwritten_files() const {
@@ -167,7 +167,7 @@ explain::Explanation explanation_of(const sim::Trace& trace) {
     Result<scenarios::Judgement> judged =
         scenarios::judge(trace, trace.scenario_file, scenarios::ExplainMode::with_explanation);
     if (!judged) return {};
-    report_refuted_steps(judged->explanation);
+    tools::report_refuted_steps(judged->explanation);
     return std::move(judged->explanation);
 }
 
@@ -185,8 +185,8 @@ std::optional<sim::Trace> RunFiles::trace_to_explain(scenarios::RunId run) {
 
 void RunFiles::explain(scenarios::RunId run) {
     if (const std::optional<sim::Trace> trace = trace_to_explain(run))
-        print_lines(to_text(explanation_of(*trace), *trace,
-                            title_of_explanation(!trace->findings.empty())));
+        tools::print_lines(tools::to_text(explanation_of(*trace), *trace,
+                                          tools::title_of_explanation(!trace->findings.empty())));
 }
 
 // Prints a failed run: its findings, how it came about, and the command that repeats it. The
@@ -208,18 +208,19 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     // there is nothing to explain.
     if (!options_.verbose && !gravity_of(first).empty())
         words.account = account_of(result, trace, explanation, options_);
-    print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
+    tools::print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
-        print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));
+        tools::print_lines(
+            tools::to_text(explanation, trace, tools::title_of_explanation(/*failed=*/true)));
     else if (options_.verbose)
-        print_lines(cause_lines(explanation, trace));
+        tools::print_lines(tools::cause_lines(explanation, trace));
     if (prints_needed_faults_ && has_same_failure(trace, result)) {
-        flush_output();
+        tools::flush_output();
         const std::string lines =
-            to_text(faults_of(run, trace, explanation), trace, explanation_width());
-        if (!lines.empty()) print_lines("the faults\n" + lines);
+            to_text(faults_of(run, trace, explanation), trace, tools::explanation_width());
+        if (!lines.empty()) tools::print_lines("the faults\n" + lines);
     }
-    print_wrapped("reproduce with\n  " + command + "\n");
+    tools::print_wrapped("reproduce with\n  " + command + "\n");
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

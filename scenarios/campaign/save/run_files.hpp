@@ -11,7 +11,7 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/tally.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // If there is only one run, the files show it. Of many runs, they show the first that failed, or
 // else the first with the bug that its scenario expects. --explain explains the same run.
@@ -84,4 +84,4 @@ explain::Explanation explanation_of(const sim::Trace& trace);
 // the stacks of threads, and the notes on relaxed or skipped checks (exemptions).
 scenarios::RunResult without_verbose_details(scenarios::RunResult result);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -20,7 +20,7 @@
 #include "sim/base/words.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
@@ -48,17 +48,17 @@ constexpr std::chrono::seconds time_of_a_brief_stage{15};
 
 // Returns a function that shows `stage` with the time that it has used. A log has no live line, so
 // it gets a new one from time to time. `stage` and `progress` must outlive the function.
-std::function<void()> stage_reporter(const std::string& stage, ProgressLine& progress,
+std::function<void()> stage_reporter(const std::string& stage, tools::ProgressLine& progress,
                                      std::chrono::seconds time = time_of_a_stage) {
     static constexpr Duration interval = seconds(20);
-    return [&stage, &progress, time, watch = Stopwatch(), next = interval]() mutable {
+    return [&stage, &progress, time, watch = tools::Stopwatch(), next = interval]() mutable {
         const Duration used = watch.elapsed();
         const std::string text =
             fmt::format("{} ({}s of at most {}s)", stage, used.us / 1'000'000, time.count());
         progress.show(text);
         if (used < next) return;
         next = used + interval;
-        if (!ProgressLine::is_visible()) print_err("{}\n", text);
+        if (!tools::ProgressLine::is_visible()) tools::print_err("{}\n", text);
     };
 }
 
@@ -91,7 +91,8 @@ void add_first_difference(const FirstDifference& difference,
 
 }  // namespace
 
-WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
+WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options,
+                                       tools::ProgressLine& progress)
     : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
 
 std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
@@ -120,15 +121,15 @@ void WorkerFolderWriter::announce_if_short(const FailureFolder& folder, const Sh
     shortening_ = Shortening::is_announced;
     progress_.clear();
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (write_file(file, text_of(best)))
-        print_err("down to {}, and still polishing: {}\n", counted(steps, "step"), file);
+    if (host::write_file(file, text_of(best)))
+        tools::print_err("down to {}, and still polishing: {}\n", counted(steps, "step"), file);
 }
 
 bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& shrunk) {
     if (!options_.is_interrupted() && add(folder, shrunk)) return true;
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (options_.is_interrupted() && write_file(file, text_of(shrunk)))
-        print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+    if (options_.is_interrupted() && host::write_file(file, text_of(shrunk)))
+        tools::print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
     return false;
 }
 
@@ -150,9 +151,9 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     if (is_brief) {
         question.most_runs /= brief_harm_divisor;
         limits.events /= brief_harm_divisor;
-        print_err("searching briefly for harm that {} leads to\n", shrunk.finding.id);
+        tools::print_err("searching briefly for harm that {} leads to\n", shrunk.finding.id);
     } else {
-        print_err(
+        tools::print_err(
             "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
             "  Ctrl-C stops here\n",
             std::chrono::duration_cast<std::chrono::minutes>(time).count());
@@ -170,7 +171,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     // An interrupted search must not be saved, or the folder would claim that there is no harm.
     if (!options_.is_interrupted() && add(folder, shrunk, answer)) return true;
     if (options_.is_interrupted())
-        print_err(
+        tools::print_err(
             "the search for harm was interrupted after {}; to restart it, run\n"
             "  whitewater shrink {}\n",
             counted(answer.runs, "run"), shell_word(folder.path()) + options_.raft_option);
@@ -179,7 +180,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
 
 bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
     // A report without its explanation would pass for a finished one, also with --resume.
-    return !is_cut_short_ && write_file(file, content);
+    return !is_cut_short_ && host::write_file(file, content);
 }
 
 std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
@@ -196,21 +197,21 @@ Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
     if (trace) return std::move(*trace);
     is_cut_short_ = true;
     progress_.clear();
-    print_err("stopped before the report of {}; to explain that run, replay its folder\n",
-              run.scenario.source.file);
+    tools::print_err("stopped before the report of {}; to explain that run, replay its folder\n",
+                     run.scenario.source.file);
     return {};
 }
 
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
     const std::vector<scenarios::Scenario> alone{scenario};
-    programs::outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
-                            {0, scenario.setup.seed, is_grace_over});
-    is_cut_short_ |= is_grace_over();
+    workers::outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
+                           {0, scenario.setup.seed, host::is_grace_over});
+    is_cut_short_ |= host::is_grace_over();
 }
 
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                                         const std::string& command) {
-    report_refuted_steps(run.explanation);
+    tools::report_refuted_steps(run.explanation);
     explain::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
@@ -223,11 +224,11 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
-    const Result<Bytes> bytes = read_file(earlier);
-    if (!bytes) print_unwritten(to_text(bytes.errors().front()));
-    if (!bytes || !write_file(copy, as_text(*bytes))) return false;
-    print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
+    const Result<Bytes> bytes = host::read_file(earlier);
+    if (!bytes) tools::print_unwritten(to_text(bytes.errors().front()));
+    if (!bytes || !host::write_file(copy, as_text(*bytes))) return false;
+    tools::print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
     return true;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -9,7 +9,7 @@
 #include "scenarios/report/folder_writer.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 inline constexpr std::chrono::seconds time_of_a_stage = std::chrono::minutes(3);
 
@@ -19,7 +19,7 @@ enum class HarmEffort : std::uint8_t { brief, thorough };
 class WorkerFolderWriter final : public scenarios::FolderWriter {
   public:
     // Both arguments must outlive this object.
-    WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
+    WorkerFolderWriter(const SimulationOptions& options, tools::ProgressLine& progress);
 
     // Shrinks the failure within limits of runs and time. Returns nullopt if the scenario doesn't
     // fail again. `report` sees each improvement, and may be empty.
@@ -54,7 +54,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     bool keep(const std::string& earlier, const std::string& copy) override;
 
     const SimulationOptions& options_;
-    ProgressLine& progress_;
+    tools::ProgressLine& progress_;
     // Where the old and the changed version first differ in the run that was recorded last.
     std::optional<FirstDifference> difference_;
     std::optional<scenarios::Finding> recording_error_;
@@ -70,4 +70,4 @@ inline bool can_shrink(scenarios::Verdict verdict) {
     return verdict != undecided && verdict != nondeterministic && verdict != usage;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -12,7 +12,7 @@
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::FailedRun;
 using scenarios::Ingredients;
@@ -25,7 +25,7 @@ namespace {
 scenarios::Finding finding_for_title(const FoundCause& found) {
     const scenarios::Finding& original = found.example->finding;
     if (original.subcase != scenarios::Subcase::logged_read) return original;
-    if (const auto trace = load_trace(found.folder.file(failure_files::shrunk_trace)))
+    if (const auto trace = host::load_trace(found.folder.file(failure_files::shrunk_trace)))
         for (const scenarios::Finding& shrunk : scenarios::findings_of(trace.value()))
             if (shrunk.id == original.id && shrunk.subcase != original.subcase) return shrunk;
     return original;
@@ -62,7 +62,7 @@ void add_expected_bugs(const FoundCause& found, const Summary& summary, ListedFa
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::optional<std::string>& symptom) {
     if (!folder.has(failure_files::shrunk)) return std::nullopt;
-    const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
+    const Result<sim::Trace> trace = host::load_trace(folder.file(failure_files::shrunk_trace));
     if (!trace) return std::nullopt;
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace->scenario, "");
     for (const scenarios::Finding& first : scenarios::findings_of(*trace)) {
@@ -117,7 +117,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
 
 void save_cause(const FoundCause& found) {
     if (found.folder.is_complete())
-        write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
+        host::write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
 void add_other_ids(std::set<std::string> ids, ListedFailure& entry) {
@@ -198,4 +198,4 @@ void add_later_failures(const std::vector<RunList>& groups, std::vector<ListedFa
     }
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

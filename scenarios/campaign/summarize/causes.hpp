@@ -10,7 +10,7 @@
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/triage/failure_classifier.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 struct FoundCause : scenarios::CauseGroup {
     FailureFolder folder;  // of the example; it may not exist on disk
@@ -51,4 +51,4 @@ void add_other_ids(std::set<std::string> ids, ListedFailure& entry);
 void add_later_failures(const std::vector<scenarios::RunList>& groups,
                         std::vector<ListedFailure>& entries);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -13,7 +13,7 @@
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::Verdict;
 
@@ -288,4 +288,4 @@ std::string ListedFailure::example_words() const {
     return (may_have_earlier_run ? "for example with " : "first with ") + first_run;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

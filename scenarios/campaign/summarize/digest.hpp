@@ -17,7 +17,7 @@
 #include "scenarios/report/saved/upgrade_verdict.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // A known bug of the library that a failure resembles.
 struct SimilarBug {
@@ -181,13 +181,6 @@ std::vector<std::string> untried_lines(const Digest& digest, Length length);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
 std::string abbreviated_list(const std::vector<std::string>& items, std::size_t room);
 
-// Returns the text for a terminal with this many columns. With 0, nothing is wrapped.
-std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);
-// Returns the paragraph that the brief form of that text has for one failure.
-std::string paragraph_of(const ListedFailure& failure, std::size_t columns);
-// Returns GitHub's Markdown, in fewer than the 65,536 bytes that a comment may have.
-std::string to_markdown(const Digest& digest);
-std::string to_junit(const Digest& digest);
 nlohmann::ordered_json to_json(const Digest& digest);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -18,7 +18,7 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
 
@@ -66,18 +66,18 @@ std::string PageFile::try_to_write(const CampaignPage& page) {
     const std::string html = to_html(
         page,
         [this](const std::string& folder) -> const FailureDetails& { return details_in(folder); });
-    FileWriter file(path_);
+    host::FileWriter file(path_);
     file.write(html);
     return file.commit();
 }
 
 void PageFile::write(const CampaignPage& page) {
     const std::string before = std::exchange(problem_, try_to_write(page));
-    if (!problem_.empty() && problem_ != before) print_unwritten(problem_);
+    if (!problem_.empty() && problem_ != before) tools::print_unwritten(problem_);
 }
 
 void PageFile::announce() const {
-    if (problem_.empty()) print_err("wrote {} (open it in a browser)\n", path_);
+    if (problem_.empty()) tools::print_err("wrote {} (open it in a browser)\n", path_);
 }
 
 // Collects what the page of a campaign says from its summary.
@@ -253,4 +253,4 @@ CampaignPage Summary::page(const Digest& digest, Stage stage) const {
     return page;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

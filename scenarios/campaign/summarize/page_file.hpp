@@ -6,7 +6,7 @@
 
 #include "scenarios/campaign/pages/campaign_page.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 class PageFile {
   public:
@@ -28,4 +28,4 @@ class PageFile {
     std::string problem_;  // why the last write() failed; empty if it didn't
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

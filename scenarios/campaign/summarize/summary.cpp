@@ -12,7 +12,7 @@
 #include "scenarios/verdict/substance.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::all_budgets;
 using scenarios::make_finding;
@@ -217,8 +217,8 @@ int Summary::finish() const {
         if (hint.empty() && !raft::check_named(raft::check_in(word)))
             hint = scenarios::did_you_mean(raft::check_in(word), checks);
     }
-    if (!unused.empty()) print_err("no run had the known failure {}{}\n", unused, hint);
+    if (!unused.empty()) tools::print_err("no run had the known failure {}{}\n", unused, hint);
     return exit_code(verdict());
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -12,7 +12,7 @@
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/verdict/judge.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 struct CampaignPage;
 
@@ -168,4 +168,4 @@ std::string title_of_plan(const Plan& plan);
 // Reports that the guest can run none of the scenarios, and returns the exit code.
 int report_nothing_applicable(const SimulationOptions& options);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

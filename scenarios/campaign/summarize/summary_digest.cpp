@@ -13,7 +13,7 @@
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::FailedRun;
 using scenarios::RunList;
@@ -333,7 +333,7 @@ Digest Summary::without_printed(Digest digest) const {
 
 int report_nothing_applicable(const SimulationOptions& options) {
     const Plan plan = plan_of(options, {});
-    publish(Summary(plan).digest(), options);
+    tools::publish(Summary(plan).digest(), options);
     return Summary(plan).finish();
 }
 
@@ -382,4 +382,4 @@ std::vector<UntriedFeature> Summary::untried() const {
     return features;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -9,7 +9,7 @@
 #include "scenarios/verdict/substance.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::all_budgets;
 
@@ -149,4 +149,4 @@ std::string ended_by_known_text(const scenarios::Tally& tally) {
            (tally.inapplicable == 0 ? "" : fmt::format(", {} not applicable", tally.inapplicable));
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

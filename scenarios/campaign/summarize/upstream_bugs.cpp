@@ -15,7 +15,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -42,11 +42,11 @@ const std::vector<scenarios::KnownBug>& upstream_bugs_of(const std::string& raft
 }  // namespace
 
 Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios) {
-    const Result<std::vector<ScenarioFile>> files = find_scenarios({scenarios});
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({scenarios});
     if (!files) return files.errors();
     std::vector<scenarios::KnownBug> bugs;
-    for (const ScenarioFile& file : *files) {
-        const Result<std::string> text = read_scenario_text(file);
+    for (const host::ScenarioFile& file : *files) {
+        const Result<std::string> text = host::read_scenario_text(file);
         if (!text) return text.errors();
         using enum scenarios::BugText;
         const auto bug = parse_known_bug(
@@ -62,20 +62,21 @@ Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenar
 std::string upstream_of(const std::string& raft) {
     const std::map<std::string, std::string> others{
         {"etcd", "etcd-server"}, {"etcd raft", "etcd"}, {"hashicorp/raft", "hashicorp"}};
-    return fmt::format("@{}/{}", upstream_folder, others.contains(raft) ? others.at(raft) : raft);
+    return fmt::format("@{}/{}", host::upstream_folder,
+                       others.contains(raft) ? others.at(raft) : raft);
 }
 
 scenarios::BugList bugs_of_unchanged_release(const Plan& plan) {
     if (!plan.raft_source.starts_with("--raft @")) return scenarios::BugList();
     const std::string adapter =
         "@" + std::filesystem::path(upstream_of(plan.raft_name)).filename().string();
-    const Result<LibraryManifest> manifest = manifest_of(adapter);
+    const Result<rafts::LibraryManifest> manifest = rafts::manifest_of(adapter);
     // A kit's builder takes the release from a registry. An adapter's own builder links whatever
     // is installed, and that may be a changed copy with the same version.
     if (!manifest || manifest->builder.parent_path() == manifest->folder)
         return scenarios::BugList();
-    const scenarios::RaftSource release{.file = adapter,
-                                        .version = std::string(without_v(manifest->version))};
+    const scenarios::RaftSource release{
+        .file = adapter, .version = std::string(rafts::without_v(manifest->version))};
     if (plan.raft_source != raft_words(release)) return scenarios::BugList();
     return scenarios::BugList(upstream_bugs_of(plan.raft_name));
 }
@@ -189,4 +190,4 @@ std::vector<std::string> notes_on_upstream_bugs(const std::string& raft,
     return notes;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

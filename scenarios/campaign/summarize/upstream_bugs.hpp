@@ -10,7 +10,7 @@
 #include "scenarios/triage/bug_list.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Returns the bugs that these scenarios describe. `scenarios` is a word such as "@upstream/etcd", a
 // file, or a folder.
@@ -46,4 +46,4 @@ std::string rate_lines(const scenarios::BugList& list);
 std::vector<std::string> notes_on_upstream_bugs(const std::string& raft,
                                                 const scenarios::RunList& failures);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -16,7 +16,7 @@
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/hash.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::GuestRaft;
 using scenarios::RunResult;
@@ -93,13 +93,13 @@ void lengthen_delays(Range<Duration>& delays, std::uint64_t draw) {
 
 }  // namespace
 
-Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
+Trials::Trials(std::shared_ptr<rafts::Guest> version, OriginalRunLookup original_of,
                SimulationOptions options, std::function<void()> show_progress)
     : version_(std::move(version)),
       original_of_(std::move(original_of)),
       options_(std::move(options)),
       show_progress_(std::move(show_progress)),
-      task_([this](const programs::Assignment& assignment) { return answer(assignment); }) {
+      task_([this](const workers::Assignment& assignment) { return answer(assignment); }) {
     persistent_.set_task(task_);
 }
 
@@ -143,7 +143,7 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     return {std::move(scenario), std::move(trial_options), lacks_steps};
 }
 
-Bytes Trials::answer(const programs::Assignment& assignment) const {
+Bytes Trials::answer(const workers::Assignment& assignment) const {
     Reader reader(assignment.input);
     const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(reader));
     if (!why_cannot_run(version_->raft(), scenario).empty()) return to_bytes(ScenarioAnswer());
@@ -159,16 +159,16 @@ Bytes Trials::answer(const programs::Assignment& assignment) const {
 // forked before it was chosen. The pool's "seeds" are indices into `trials`.
 std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     if (trials.empty() || options_.is_interrupted()) return {};
-    const std::vector<programs::SeedRange> work{{0, 0, trials.size() - 1}};
-    const programs::PoolOptions pool_options{
+    const std::vector<workers::SeedRange> work{{0, 0, trials.size() - 1}};
+    const workers::PoolOptions pool_options{
         .jobs = options_.jobs,
         .is_interrupted = options_.is_interrupted,
         .report = [this](const Activity&) { show_progress_(); },
         .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
-    programs::Pool pool = version_->is_program() ? programs::Pool(work, persistent_, pool_options)
-                                                 : programs::Pool(work, task_, pool_options);
+    workers::Pool pool = version_->is_program() ? workers::Pool(work, persistent_, pool_options)
+                                                : workers::Pool(work, task_, pool_options);
     std::vector<RunResult> results;
-    while (const std::optional<programs::Outcome> outcome = pool.next()) {
+    while (const std::optional<workers::Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result) || options_.is_interrupted()) break;
         // The findings before the crash were lost with the worker, and the trial may be about one
@@ -189,7 +189,7 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
 
 // Chooses the Raft and the budget for each variant.
 
-WorkerVariants::WorkerVariants(Setup setup, ProgressLine& line)
+WorkerVariants::WorkerVariants(Setup setup, tools::ProgressLine& line)
     : setup_(std::move(setup)), line_(line) {}
 
 std::optional<scenarios::BaseVariants> WorkerVariants::for_base() {
@@ -201,7 +201,7 @@ std::optional<scenarios::BaseVariants> WorkerVariants::for_release() {
 }
 
 std::optional<scenarios::BaseVariants> WorkerVariants::compare_with(
-    const std::shared_ptr<Guest>& base) {
+    const std::shared_ptr<rafts::Guest>& base) {
     if (base == nullptr) return std::nullopt;
     const SimulationOptions& options = setup_.options;
     change_.emplace(options.guest, setup_.original_of, options, setup_.show_comparison);
@@ -216,18 +216,18 @@ std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(
 
     const std::string progress = "trying each version alone: " + failed.finding.id;
     // With a whole server, that can take minutes, and a log has no progress line.
-    if (setup_.effort == Effort::thorough && !ProgressLine::is_visible() &&
+    if (setup_.effort == Effort::thorough && !tools::ProgressLine::is_visible() &&
         announced_.emplace(failed.run, failed.finding.id).second)
-        print_err("{}\n", progress);
-    const Guest& guest = *original.options.guest;
-    const auto trials_with = [&](Guest::Versions versions) {
+        tools::print_err("{}\n", progress);
+    const rafts::Guest& guest = *original.options.guest;
+    const auto trials_with = [&](rafts::Guest::Versions versions) {
         return std::make_unique<Trials>(
             guest.running(versions), [original](const RunId&) { return OriginalRun(original); },
             original.options, [this, progress] { line_.show(progress); });
     };
-    return scenarios::UpgradeVariants{trials_with(Guest::Versions::both),
-                                      trials_with(Guest::Versions::only_old),
-                                      trials_with(Guest::Versions::only_new),
+    return scenarios::UpgradeVariants{trials_with(rafts::Guest::Versions::both),
+                                      trials_with(rafts::Guest::Versions::only_old),
+                                      trials_with(rafts::Guest::Versions::only_new),
                                       events_to_compare(guest), setup_.effort == Effort::brief};
 }
 
@@ -240,7 +240,7 @@ void WorkerVariants::end_workers() {
 // Gives a single failure a classifier of its own.
 
 std::optional<scenarios::Shrunk> shrink_alone(
-    const FailureToShrink& failure, ProgressLine& progress,
+    const FailureToShrink& failure, tools::ProgressLine& progress,
     const scenarios::FailureClassifier::Shrink& shrink_with) {
     if (!mixes_versions(failure.scenario)) return shrink_with({});
     const std::vector<scenarios::FailedRun> failures =
@@ -260,4 +260,4 @@ std::optional<scenarios::Shrunk> shrink_alone(
     return classifier.shrink(failures.front(), shrink_with);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -13,7 +13,7 @@
 #include "scenarios/triage/version.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Looks up a run's scenario and options. A forked worker calls it, and knows only the runs that
 // were known at the first trial.
@@ -21,15 +21,15 @@ using OriginalRunLookup = std::function<OriginalRun(const scenarios::RunId&)>;
 
 // Returns how many simulated events `test` may spend on comparing two versions. That takes up to a
 // minute of one core.
-inline std::uint64_t events_to_compare(const Guest& guest) {
+inline std::uint64_t events_to_compare(const rafts::Guest& guest) {
     return guest.is_program() ? 4'000'000 : 24'000'000;
 }
 
 class Trials final : public scenarios::RaftVersion {
   public:
     // `options` gives the number of workers, and says if the user has interrupted.
-    Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of, SimulationOptions options,
-           std::function<void()> show_progress);
+    Trials(std::shared_ptr<rafts::Guest> version, OriginalRunLookup original_of,
+           SimulationOptions options, std::function<void()> show_progress);
 
     // Lets each run save its coverage in this folder. REQUIRES: there was no run yet.
     void count_statements_in(const std::string& folder);
@@ -50,19 +50,19 @@ class Trials final : public scenarios::RaftVersion {
     };
 
     Prepared prepare(const scenarios::Trial& trial) const;
-    Bytes answer(const programs::Assignment& assignment) const;
+    Bytes answer(const workers::Assignment& assignment) const;
 
-    std::shared_ptr<Guest> version_;
+    std::shared_ptr<rafts::Guest> version_;
     OriginalRunLookup original_of_;
     SimulationOptions options_;
     std::function<void()> show_progress_;
-    programs::WorkerTask task_;
-    programs::PersistentWorkers persistent_;  // used only if the version is a separate program
+    workers::WorkerTask task_;
+    workers::PersistentWorkers persistent_;  // used only if the version is a separate program
     bool has_lost_worker_ = false;
 };
 
 // Builds and opens the release that stands in for a base. Returns null if that fails.
-using ReleaseOpener = std::function<std::shared_ptr<Guest>()>;
+using ReleaseOpener = std::function<std::shared_ptr<rafts::Guest>()>;
 
 class WorkerVariants final : public scenarios::Variants {
   public:
@@ -78,7 +78,7 @@ class WorkerVariants final : public scenarios::Variants {
         std::function<void()> show_comparison{};
         ReleaseOpener open_release{};
     };
-    WorkerVariants(Setup setup, ProgressLine& line);
+    WorkerVariants(Setup setup, tools::ProgressLine& line);
 
     std::optional<scenarios::BaseVariants> for_base() override;
     std::optional<scenarios::BaseVariants> for_release() override;
@@ -91,10 +91,10 @@ class WorkerVariants final : public scenarios::Variants {
     void end_workers();
 
   private:
-    std::optional<scenarios::BaseVariants> compare_with(const std::shared_ptr<Guest>& base);
+    std::optional<scenarios::BaseVariants> compare_with(const std::shared_ptr<rafts::Guest>& base);
 
     Setup setup_;
-    ProgressLine& line_;
+    tools::ProgressLine& line_;
     std::optional<Trials> change_;
     std::optional<Trials> base_;
     std::set<std::pair<RunId, std::string>> announced_;  // the failures of upgrades, by run and ID
@@ -111,7 +111,7 @@ struct FailureToShrink {
 // Calls `shrink_with`. With two versions, it first finds out whether the failure needs the upgrade,
 // unless its folder says so already, and keeps the shrinker from losing that.
 std::optional<scenarios::Shrunk> shrink_alone(
-    const FailureToShrink& failure, ProgressLine& progress,
+    const FailureToShrink& failure, tools::ProgressLine& progress,
     const scenarios::FailureClassifier::Shrink& shrink_with);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -8,7 +8,7 @@
 
 #include "scenarios/campaign/versions/project_copy.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Returns true if the file is in a virtual environment or a hidden folder below `top`. By
 // convention, those hold tools, caches, and the packages of others. Both paths are canonical.
@@ -34,4 +34,4 @@ class AlteredFiles {
     std::multimap<std::filesystem::path, std::filesystem::path> sources_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

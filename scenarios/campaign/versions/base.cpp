@@ -25,10 +25,10 @@
 #include "scenarios/rafts/guest.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
-using programs::FileWatch;
+using adapters::FileWatch;
 using scenarios::Project;
 using scenarios::RaftSource;
 
@@ -49,7 +49,7 @@ bool has_changed_since_start(const std::string& file) {
 // repository. A build that asks git for the root would compile the change's files.
 void hide_repository_from_cache() {
     constexpr const char* variable = "GIT_CEILING_DIRECTORIES";
-    const std::string cache = fs::weakly_canonical(BuildCache::folder());
+    const std::string cache = fs::weakly_canonical(rafts::BuildCache::folder());
     const char* const others = std::getenv(variable);
     if (others != nullptr && std::string_view(others).starts_with(cache)) return;
     ::setenv(variable, (others == nullptr ? cache : cache + ":" + others).c_str(), 1);
@@ -67,7 +67,7 @@ std::string variables_for_copy(const fs::path& folder, const ProjectCopy& copy) 
         if (!value.is_absolute() || name == "HOME" || name == "PWD") continue;
         const fs::path below = fs::relative(value, folder, ignored);
         const fs::path in_copy = fs::weakly_canonical(copy.folder() / below, ignored);
-        if (!below.empty() && is_within(in_copy, fs::weakly_canonical(copy.top())) &&
+        if (!below.empty() && host::is_within(in_copy, fs::weakly_canonical(copy.top())) &&
             fs::exists(in_copy, ignored))
             code += fmt::format("export {}\n",
                                 shell_word(fmt::format("{}={}", name, in_copy.string())));
@@ -77,20 +77,20 @@ std::string variables_for_copy(const fs::path& folder, const ProjectCopy& copy) 
 
 // Returns a shared library that both versions would load, and that has changed since this command
 // began, or else an empty string. That happens if both builds install to one place.
-std::string rebuilt_file_of_both(const Guest& change, const Guest& base) {
+std::string rebuilt_file_of_both(const rafts::Guest& change, const rafts::Guest& base) {
     if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
     // The cache has one file for two builds that give the same bytes.
-    const fs::path cache = fs::absolute(BuildCache::folder());
+    const fs::path cache = fs::absolute(rafts::BuildCache::folder());
     std::error_code ignored;
     for (const std::string& file : change.deferred_object()->libraries())
         for (const std::string& other : base.deferred_object()->libraries())
-            if (fs::equivalent(file, other, ignored) && !is_within(file, cache) &&
+            if (fs::equivalent(file, other, ignored) && !host::is_within(file, cache) &&
                 has_changed_since_start(file))
                 return file;
     return {};
 }
 
-using OpenedRaft = Result<std::shared_ptr<Guest>>;
+using OpenedRaft = Result<std::shared_ptr<rafts::Guest>>;
 
 bool looks_like_version(std::string_view name) {
     name.remove_prefix(name.starts_with('v') ? 1 : 0);
@@ -100,11 +100,11 @@ bool looks_like_version(std::string_view name) {
 
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
 std::string shipped_original_of(const std::string& adapter) {
-    const Result<LibraryManifest> copy = manifest_of(adapter);
-    const Result<std::vector<std::string>> names = shipped_libraries();
+    const Result<rafts::LibraryManifest> copy = rafts::manifest_of(adapter);
+    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
     if (!copy || !names || copy->is_shipped()) return {};
     for (const std::string& name : *names)
-        if (const auto shipped = manifest_of(name);
+        if (const auto shipped = rafts::manifest_of(name);
             shipped && shipped.value().library == copy->library)
             return name;
     return {};
@@ -154,7 +154,7 @@ class BaseOpener {
         }
         if (fs::is_regular_file(name_, ignored)) return base_from(open_file(), name_);
         if (is_library_ && looks_like_version(name_))
-            return base_from(Guest::build(change_.file, {.version = name_}, terms_), name_);
+            return base_from(rafts::Guest::build(change_.file, {.version = name_}, terms_), name_);
         return mistake(why_unknown());
     }
 
@@ -166,22 +166,23 @@ class BaseOpener {
     // Opens a shared object or, if the changed version is a command, starts a program. Nobody knows
     // which of the project's files belong to such a program, so it isn't watched.
     OpenedRaft open_file() const {
-        if (!change_.command.empty() && !programs::is_shared_object(name_))
-            return Guest::start(shell_word(fs::path(".") / name_), terms_);
+        if (!change_.command.empty() && !adapters::is_shared_object(name_))
+            return rafts::Guest::start(shell_word(fs::path(".") / name_), terms_);
         // The libraries beside it are its own, unless the change's adapter is there, too. An
         // upgrade from the very same file is a fair test of restarts.
         const fs::path beside = fs::canonical(name_).parent_path();
         std::error_code ignored;
-        if (fs::equivalent(name_, change_.file, ignored)) return Guest::open(name_, terms_);
-        const bool is_apart = !is_within(fs::weakly_canonical(change_.file), beside);
+        if (fs::equivalent(name_, change_.file, ignored)) return rafts::Guest::open(name_, terms_);
+        const bool is_apart = !host::is_within(fs::weakly_canonical(change_.file), beside);
         const FileWatch::Scope watch(
             objection_to({folder_, {}, {}, {is_apart ? beside : fs::path(name_)}}));
-        return Guest::open(name_, terms_);
+        return rafts::Guest::open(name_, terms_);
     }
 
     // Returns the folders of the change that correspond to the older version's `files`.
     BaseFiles change_like(const BaseFiles& files) const {
-        const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
+        const std::optional<std::string> top =
+            host::git_output(folder_, "rev-parse --show-toplevel");
         const bool is_whole_repository = !files.commit.empty() || !files.below.empty();
         return top && is_whole_repository ? BaseFiles{*top, path_below_top(folder_)}
                                           : BaseFiles{folder_};
@@ -218,7 +219,7 @@ class BaseOpener {
         if (base)
             base->is_unchanged_head =
                 commit == commit_named("HEAD", folder_) &&
-                git_output(folder_, "--no-optional-locks status --porcelain -uno") == "";
+                host::git_output(folder_, "--no-optional-locks status --porcelain -uno") == "";
         else if (const std::optional<Base> release = open_release_before(commit))
             base = *release;
         return with_sources(std::move(base), *files);
@@ -231,11 +232,12 @@ class BaseOpener {
         // "^@" means the parents, because the commit itself can't be built.
         std::vector<std::string> tags = releases_in(commit + "^@", folder_);
         if (tags.empty())
-            print_err("there is no release to fall back to; 'git fetch --tags' may fetch one\n");
+            tools::print_err(
+                "there is no release to fall back to; 'git fetch --tags' may fetch one\n");
         tags.resize(std::min(tags.size(), most_tries));
         for (const std::string& tag : tags) {
-            if (is_interrupted() || !FileWatch::breach().empty()) break;
-            print_err("the base {} can't be built; trying the release {}\n", name_, tag);
+            if (host::is_interrupted() || !FileWatch::breach().empty()) break;
+            tools::print_err("the base {} can't be built; trying the release {}\n", name_, tag);
             // The prefix keeps a branch of the same name from being taken for the tag.
             const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
             const Result<BaseFiles> files = files_of_commit(release, folder_);
@@ -275,7 +277,7 @@ class BaseOpener {
     // Returns the message for a name that is no base, with the most likely remedy.
     std::string why_unknown() const {
         const std::optional<std::string> shallow =
-            git_output(folder_, "rev-parse --is-shallow-repository");
+            host::git_output(folder_, "rev-parse --is-shallow-repository");
         const char* remedy = "check the name, or get it with 'git fetch'";
         if (name_.ends_with("...")) remedy = "it must exist, and share a commit with HEAD";
         if (!shallow) remedy = "git is missing, or can't read a repository here";
@@ -288,8 +290,9 @@ class BaseOpener {
     }
 
     void warn_of_later_commits(const std::string& commit) const {
-        if (git_output(folder_, fmt::format("merge-base --is-ancestor {} HEAD", commit))) return;
-        print_err(
+        if (host::git_output(folder_, fmt::format("merge-base --is-ancestor {} HEAD", commit)))
+            return;
+        tools::print_err(
             "note: {0} may have commits that HEAD lacks, and a bug that they fix counts as new"
             "\n  to compare with the last commit that both have, write --base {0}...\n",
             name_);
@@ -319,8 +322,8 @@ class BaseOpener {
                     fmt::format("{} {} has none of this project's sources; name an "
                                 "earlier version of the project{}",
                                 use_.noun, name_, use_.way_out));
-            print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
-                      (files.below / scenarios::project_file).string());
+            tools::print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
+                             (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
         const ProjectCopy copy(plan, files.below, base_project->build.text,
@@ -334,8 +337,8 @@ class BaseOpener {
         if (raft.is_empty()) return about(own_file, "it names no Raft");
         if (const auto error = shares_code_with(raft)) return *error;
         // open_library() can fall back to other adapters if the base's own doesn't fit.
-        const bool is_built_library =
-            is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
+        const bool is_built_library = is_library_ && rafts::names_library(raft.file) &&
+                                      !(raft.checkout + raft.version).empty();
         const auto open_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
             return open_raft_of(*base_project, terms_);
@@ -354,13 +357,13 @@ class BaseOpener {
     }
 
     Result<void> build(const BaseFiles& files, const ProjectCopy& copy) const {
-        print_err("building {} in {}\n", use_.noun, copy.folder().string());
-        const std::string adapter = content_of(Guest::copy_of(change_.file));
+        tools::print_err("building {} in {}\n", use_.noun, copy.folder().string());
+        const std::string adapter = content_of(rafts::Guest::copy_of(change_.file));
         const auto build_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
             return copy.build(variables_for_copy(folder_, copy));
         };
-        if (const BuildOutcome outcome = build_watched(); !outcome)
+        if (const rafts::BuildOutcome outcome = build_watched(); !outcome)
             return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
                                        copy.folder().string(), outcome.places_text(),
                                        use_.way_out));
@@ -368,7 +371,7 @@ class BaseOpener {
         // has just overwritten it, and the test would never run the change.
         if (auto done = build_project(project_); !done) return done;
         // That doesn't help if they share object files, which now look up to date.
-        const std::string rebuilt = content_of(Guest::copy_of(change_.file));
+        const std::string rebuilt = content_of(rafts::Guest::copy_of(change_.file));
         if (rebuilt != adapter &&
             rebuilt == content_of(copy.folder() / fs::proximate(change_.file, folder_)))
             return project_.build.mistake(
@@ -401,12 +404,12 @@ class BaseOpener {
                             const fs::path& top) const {
         const auto build_with = [&](const std::string& adapter) {
             const FileWatch::Scope watch(objection_for(files, top, adapter));
-            return Guest::build(adapter, {raft.version, raft.checkout}, terms_);
+            return rafts::Guest::build(adapter, {raft.version, raft.checkout}, terms_);
         };
         OpenedRaft guest = build_with(raft.file);
         for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
             if (guest || adapter.empty() || adapter == raft.file) continue;
-            print_err("that adapter doesn't fit {}; trying {}\n", use_.noun, adapter);
+            tools::print_err("that adapter doesn't fit {}; trying {}\n", use_.noun, adapter);
             guest = build_with(adapter);
         }
         return guest;
@@ -430,11 +433,11 @@ class BaseOpener {
 
     const std::string& name_;
     const Project& project_;
-    std::shared_ptr<Guest> changed_;
-    Guest::Terms terms_;
+    std::shared_ptr<rafts::Guest> changed_;
+    rafts::Guest::Terms terms_;
     VersionUse use_;
     const RaftSource change_ = raft_of(project_);
-    const bool is_library_ = !change_.file.empty() && names_library(change_.file);
+    const bool is_library_ = !change_.file.empty() && rafts::names_library(change_.file);
     // True if the changed Raft is a library's checkout without a `build` script. The version to
     // compare with is then another checkout of that library.
     const bool is_checkout_ = is_library_ && !change_.checkout.empty() && !project_.build;
@@ -452,16 +455,16 @@ Result<Base> open_older(const std::string& name, const Project& project,
         Result<Base> base = opener.open();
         if (const std::string breach = FileWatch::breach(); !breach.empty())
             return opener.mistake(breach);
-        const Guest& change = *options.guest;
+        const rafts::Guest& change = *options.guest;
         // Workers load the change later, and the user may have built it again by then.
         if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
         return base;
-    } catch (const programs::BreachOfWatch& breach) {
+    } catch (const adapters::BreachOfWatch& breach) {
         return opener.mistake(breach.what());
     } catch (const std::system_error& error) {
         return opener.mistake(
             fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder", use.noun,
-                        BuildCache::folder().string(), error.what()));
+                        rafts::BuildCache::folder().string(), error.what()));
     }
 }
 
@@ -477,13 +480,14 @@ Project project_for_raft(const RaftSource& raft) {
     return project;
 }
 
-OpenedRaft open_raft_at(const RaftSource& raft, Guest::Terms terms, const std::string& directory) {
-    if (raft.file.empty()) return Guest::start(raft.command, terms, directory);
-    if (!names_library(raft.file)) return Guest::open(raft.file, terms);
-    return Guest::build(raft.file, {raft.version, raft.checkout}, terms);
+OpenedRaft open_raft_at(const RaftSource& raft, rafts::Guest::Terms terms,
+                        const std::string& directory) {
+    if (raft.file.empty()) return rafts::Guest::start(raft.command, terms, directory);
+    if (!rafts::names_library(raft.file)) return rafts::Guest::open(raft.file, terms);
+    return rafts::Guest::build(raft.file, {raft.version, raft.checkout}, terms);
 }
 
-OpenedRaft open_raft_of(const Project& project, Guest::Terms terms) {
+OpenedRaft open_raft_of(const Project& project, rafts::Guest::Terms terms) {
     return open_raft_at(raft_of(project), terms, fs::proximate(project.path_of(".")));
 }
 
@@ -509,4 +513,4 @@ Result<Base> open_old_version(const std::string& name, const Project& project,
     return open_older(name, project, options, as_old_version);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -8,7 +8,7 @@
 #include "scenarios/campaign/versions/base_files.hpp"
 #include "scenarios/triage/project/project.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // `--base none` turns off the comparison, even if whitewater.toml names a base.
 inline constexpr std::string_view no_base = "none";
@@ -19,7 +19,7 @@ struct Base {
         BaseFiles change;
     };
 
-    std::shared_ptr<Guest> guest;
+    std::shared_ptr<rafts::Guest> guest;
     std::string name;           // as for --base
     std::string title;          // "origin/main (1a2b3c4)"
     std::string in_place_of{};  // the base that the user has named, if that can't be built
@@ -36,10 +36,12 @@ scenarios::Project project_for_raft(const scenarios::RaftSource& raft);
 std::optional<scenarios::Project> project_of(const scenarios::RaftSource& raft);
 
 // Opens the Raft, after building it if it is a library. A program starts in `directory`.
-Result<std::shared_ptr<Guest>> open_raft_at(const scenarios::RaftSource& raft, Guest::Terms terms,
-                                            const std::string& directory);
+Result<std::shared_ptr<rafts::Guest>> open_raft_at(const scenarios::RaftSource& raft,
+                                                   rafts::Guest::Terms terms,
+                                                   const std::string& directory);
 // Opens the Raft that the project names, without running the project's `build`.
-Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
+Result<std::shared_ptr<rafts::Guest>> open_raft_of(const scenarios::Project& project,
+                                                   rafts::Guest::Terms terms);
 
 // Opens the base, the version to compare the project's Raft with, and builds it unless the cache
 // has it. `name` is a git revision, a folder, a shared object, or a released version, in this order
@@ -52,4 +54,4 @@ Result<Base> open_base(const std::string& name, const scenarios::Project& projec
 Result<Base> open_old_version(const std::string& name, const scenarios::Project& project,
                               const SimulationOptions& options);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -13,7 +13,7 @@
 #include "scenarios/triage/project/project.hpp"
 #include "sim/base/hash.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
 
@@ -39,7 +39,7 @@ fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
     const std::string ending = ".path\n" + path;
     const std::string arguments = fmt::format("{} config -z --list --blob {}:.gitmodules",
                                               parent.git_options(), parent.commit);
-    for (std::string setting : git_list(top, arguments)) {
+    for (std::string setting : host::git_list(top, arguments)) {
         if (!setting.starts_with(opening) || !setting.ends_with(ending)) continue;
         setting.resize(setting.size() - ending.size());
         fs::path folder = parent.git_folder / "modules" / setting.substr(opening.size());
@@ -47,7 +47,7 @@ fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
     }
     const fs::path checkout = top / parent.place / path;
     if (!fs::exists(checkout / ".git")) return {};
-    return git_output(checkout, "rev-parse --absolute-git-dir").value_or("");
+    return host::git_output(checkout, "rev-parse --absolute-git-dir").value_or("");
 }
 
 // Returns `root` and the commits of all its submodules, at any depth, with parents first.
@@ -57,7 +57,7 @@ std::vector<GitTree> with_submodules(const fs::path& top, const GitTree& root) {
         const GitTree parent = trees[i];  // a copy, because `trees` grows below
         const std::string arguments = parent.git_options() + " ls-tree -r -z " + parent.commit;
         // A submodule is "160000 commit HASH", a tab, and its path.
-        for (const std::string& entry : git_list(top, arguments)) {
+        for (const std::string& entry : host::git_list(top, arguments)) {
             if (!entry.starts_with("160000")) continue;
             const std::size_t tab = entry.find('\t');
             const std::size_t hash_start = entry.rfind(' ', tab) + 1;
@@ -79,19 +79,19 @@ bool export_tree(const GitTree& tree, const fs::path& target) {
     const std::string git = fmt::format(
         "{} && GIT_INDEX_FILE={} git {} -c core.splitIndex=false -c core.sparseCheckout=false "
         "-c core.fsmonitor=false -c core.hooksPath=/dev/null",
-        unset_git_variables, shell_word(index), tree.git_options());
+        host::unset_git_variables, shell_word(index), tree.git_options());
     fs::create_directories(target);
     const std::string command =
         fmt::format("{0} read-tree {1} && {0} checkout-index -a", git, tree.commit);
-    if (!command_output_in(target, command)) return false;
+    if (!host::command_output_in(target, command)) return false;
     fs::remove(index);
     return true;
 }
 
 std::optional<std::string> commit_or_head(const std::string& name, const fs::path& folder) {
     const auto resolve = [&folder](const std::string& revision) {
-        return git_output(folder,
-                          "rev-parse --verify --quiet --end-of-options " + shell_word(revision));
+        return host::git_output(
+            folder, "rev-parse --verify --quiet --end-of-options " + shell_word(revision));
     };
     // This takes two steps, because ":/first^{commit}" would search the messages for all of that.
     const std::optional<std::string> object = resolve(name.empty() ? "HEAD" : name);
@@ -102,10 +102,10 @@ std::optional<std::string> commit_or_head(const std::string& name, const fs::pat
 // project to `below`. It then has removed exactly one project file elsewhere. A file that a sparse
 // checkout only hides isn't removed, and has the tag S in the index.
 fs::path folder_before_move(const fs::path& top, const std::string& commit, const fs::path& below) {
-    const std::vector<std::string> index = git_list(
+    const std::vector<std::string> index = host::git_list(
         top, "ls-files -z -t -- " + shell_word(std::string("*") + scenarios::project_file));
     std::vector<fs::path> removed;
-    for (const fs::path file : git_list(top, "ls-tree -r -z --name-only " + commit)) {
+    for (const fs::path file : host::git_list(top, "ls-tree -r -z --name-only " + commit)) {
         if (file == below / scenarios::project_file) return below;
         if (file.filename() == scenarios::project_file && !fs::exists(top / file) &&
             !std::ranges::contains(index, "S " + file.string()))
@@ -118,7 +118,7 @@ fs::path folder_before_move(const fs::path& top, const std::string& commit, cons
 }  // namespace
 
 fs::path path_below_top(const fs::path& folder) {
-    return git_output(folder, "rev-parse --show-prefix").value_or("");
+    return host::git_output(folder, "rev-parse --show-prefix").value_or("");
 }
 
 std::optional<std::string> commit_named(const std::string& revision, const fs::path& folder) {
@@ -129,20 +129,21 @@ std::optional<std::string> commit_named(const std::string& revision, const fs::p
     const auto left = commit_or_head(revision.substr(0, middle), folder);
     const auto right = commit_or_head(revision.substr(middle + dots.size()), folder);
     if (!left || !right) return std::nullopt;
-    return git_output(folder, fmt::format("merge-base {} {}", *left, *right));
+    return host::git_output(folder, fmt::format("merge-base {} {}", *left, *right));
 }
 
 // Exports the commit and its submodules to the cache, unless they are there already. Another
 // process may be exporting the same commit, so this looks again once it has the lock.
 Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder) {
-    const fs::path top = git_output(folder, "rev-parse --show-toplevel").value_or("");
-    const fs::path git_folder = git_output(folder, "rev-parse --absolute-git-dir").value_or("");
+    const fs::path top = host::git_output(folder, "rev-parse --show-toplevel").value_or("");
+    const fs::path git_folder =
+        host::git_output(folder, "rev-parse --absolute-git-dir").value_or("");
     const std::vector<GitTree> trees = with_submodules(top, {git_folder, commit});
     // A clone without its submodules must not leave an entry that a whole clone would use.
     std::uint64_t hash = 0;
     for (const GitTree& tree : trees) hash = hash_text(tree.place.string(), hash);
     const std::string name = fmt::format("commit-{}-{:08x}", commit, hash >> 32U);
-    BuildCache cache;
+    rafts::BuildCache cache;
     if (!cache.find(name)) cache.lock(name);
     if (!cache.find(name)) {
         const fs::path target = cache.begin_entry() / "files";  // so that no entry is empty
@@ -167,7 +168,7 @@ std::vector<std::string> releases_in(const std::string& revision, const fs::path
     constexpr std::string_view opening = "tag: ";
     std::vector<std::string> tags;
     for (const std::string& line :
-         split_at_each(git_output(folder, arguments).value_or(""), '\n')) {
+         split_at_each(host::git_output(folder, arguments).value_or(""), '\n')) {
         for (const std::string& part : split_at_each(line, ','))
             if (const std::size_t start = part.find(opening); start != std::string::npos)
                 tags.push_back(part.substr(start + opening.size()));
@@ -175,4 +176,4 @@ std::vector<std::string> releases_in(const std::string& revision, const fs::path
     return tags;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

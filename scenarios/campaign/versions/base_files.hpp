@@ -11,7 +11,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The sources of one version of a project. No build may modify them.
 struct BaseFiles {
@@ -38,4 +38,4 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesyst
 std::vector<std::string> releases_in(const std::string& revision,
                                      const std::filesystem::path& folder);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

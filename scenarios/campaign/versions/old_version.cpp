@@ -10,7 +10,7 @@
 #include "scenarios/rafts/build/coverage.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
@@ -36,7 +36,7 @@ std::string lasting_name_of(const Base& old_version) {
 // never runs. The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
 // net_transport.go has changed the format on the wire. Only the builder sees the files of a
 // release.
-std::vector<std::string> notes_on_untested_changes(const Guest& upgraded) {
+std::vector<std::string> notes_on_untested_changes(const rafts::Guest& upgraded) {
     if (!upgraded.built() || upgraded.built()->manifest.unused.empty()) return {};
     const auto& unused = upgraded.built()->manifest.unused;
     const std::filesystem::path old_checkout = upgraded.old_version().source().checkout;
@@ -46,7 +46,7 @@ std::vector<std::string> notes_on_untested_changes(const Guest& upgraded) {
                             fmt::join(unused, ", "))};
     std::vector<std::string> notes;
     for (const auto& [name, file] : files_of({checkout}))
-        if (matches_any(unused, name) && content_of(file) != content_of(old_checkout / name))
+        if (rafts::matches_any(unused, name) && content_of(file) != content_of(old_checkout / name))
             notes.push_back(fmt::format(
                 "the two versions differ in {}, which the adapter never runs", name.string()));
     return notes;
@@ -54,19 +54,19 @@ std::vector<std::string> notes_on_untested_changes(const Guest& upgraded) {
 
 }  // namespace
 
-Result<std::shared_ptr<Guest>> guest_upgraded_from(const std::string& name,
-                                                   const SimulationOptions& options,
-                                                   const std::string& directory) {
-    Guest::keep_versions_apart();
+Result<std::shared_ptr<rafts::Guest>> guest_upgraded_from(const std::string& name,
+                                                          const SimulationOptions& options,
+                                                          const std::string& directory) {
+    rafts::Guest::keep_versions_apart();
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
     const Result<Base> opened =
         open_old_version(name, project_that_builds(source, directory), options);
     if (!opened) return opened.errors();
-    const Guest& old_version = *opened->guest;
+    const rafts::Guest& old_version = *opened->guest;
     // The hash of a command covers only the files that it names, and not what those import.
     if (source.command.empty() && old_version.title_and_hash() == options.raft())
-        print_err("note: the adapter of {} is the same file as the new one\n", name);
+        tools::print_err("note: the adapter of {} is the same file as the new one\n", name);
     return options.guest->upgraded_from(old_version, lasting_name_of(*opened));
 }
 
@@ -80,4 +80,4 @@ std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::s
     return {};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

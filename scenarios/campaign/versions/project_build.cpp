@@ -22,7 +22,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
 using scenarios::Project;
@@ -38,15 +38,16 @@ constexpr const char* ending_of_old_adapter = ".whitewater-old";
 // its command runs.
 std::vector<fs::path> adapter_files_of(const Project& project) {
     if (const std::string file = raft_of(project).file; !file.empty())
-        return names_library(file) ? std::vector<fs::path>() : std::vector<fs::path>{file};
+        return rafts::names_library(file) ? std::vector<fs::path>() : std::vector<fs::path>{file};
     const fs::path top = fs::canonical(project.path_of("."));
     std::vector<fs::path> files;
-    for (const fs::path& file : files_named_by(project.command.text, project.path_of("."))) {
-        const Result<Bytes> start = read_file(file, start_of_elf.size());
+    for (const fs::path& file : rafts::files_named_by(project.command.text, project.path_of("."))) {
+        const Result<Bytes> start = host::read_file(file, start_of_elf.size());
         const bool is_main_jar = project.command.text.contains(
             "-jar " + file.lexically_relative(project.path_of(".")).string());
         if (start && (is_main_jar || as_text(*start).starts_with(start_of_elf)) &&
-            is_within(fs::canonical(file), top) && !is_in_folder_of_tools(fs::canonical(file), top))
+            host::is_within(fs::canonical(file), top) &&
+            !is_in_folder_of_tools(fs::canonical(file), top))
             files.push_back(file);
     }
     return files;
@@ -73,7 +74,7 @@ std::uint64_t hash_of_sources_of(const Project& project) {
     // git lists "H MODE HASH 0", a tab, and the name for each file of its index. It repeats that
     // with a C if the file is edited, and has "? NAME" for a new one.
     std::vector<std::string> lines =
-        git_list(folder, "ls-files -z -t -s -m -o --exclude-standard :/");
+        host::git_list(folder, "ls-files -z -t -s -m -o --exclude-standard :/");
     if (lines.empty())
         for (const auto& [name, file] : files_of({folder})) lines.push_back("? " + name.string());
     std::uint64_t hash = hash_text(project.build.text);
@@ -87,7 +88,7 @@ std::uint64_t hash_of_sources_of(const Project& project) {
 }
 
 Result<void> run_build_of(const Project& project) {
-    const BuildOutcome build = run_build(project.build.text, project.path_of("."));
+    const rafts::BuildOutcome build = rafts::run_build(project.build.text, project.path_of("."));
     if (build) return {};
     return project.build.mistake("this command failed" + build.places_text());
 }
@@ -113,13 +114,13 @@ Result<void> confirm_build_of(const fs::path& file, const Project& project) {
 
 // Leaves an adapter in its place if it finds libraries beside itself, or if the cache is read-only.
 void use_own_copy_of(const fs::path& file) {
-    const Result<Bytes> bytes = read_file(file);
+    const Result<Bytes> bytes = host::read_file(file);
     const std::string_view content = bytes ? as_text(*bytes) : "";
     if (!content.starts_with(start_of_elf) || has_any(content, {"$ORIGIN", "${ORIGIN}"})) return;
     const std::string name =
         fmt::format("built-{:016x}", hash_text(content, hash_text(file.filename().native())));
     try {
-        BuildCache cache;
+        rafts::BuildCache cache;
         if (!cache.find(name)) {
             cache.lock(name);
             const fs::path folder = cache.begin_entry() / "files";
@@ -127,9 +128,10 @@ void use_own_copy_of(const fs::path& file) {
             fs::copy_file(file, folder / file.filename());
             cache.end_entry(name);
         }
-        Guest::use_copy(file, BuildCache::folder() / name / "files" / file.filename());
+        rafts::Guest::use_copy(file,
+                               rafts::BuildCache::folder() / name / "files" / file.filename());
     } catch (const std::system_error& error) {
-        print_err("note: a later build may replace {}: {}\n", file.string(), error.what());
+        tools::print_err("note: a later build may replace {}: {}\n", file.string(), error.what());
     }
 }
 
@@ -141,7 +143,7 @@ ProjectLock::ProjectLock(const Project& project) {
     if (holders_of_lock++ > 0) return;
     folder_ = ::open(project.path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
     if (::flock(folder_, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return;
-    print_err("waiting for another command in this project\n");
+    tools::print_err("waiting for another command in this project\n");
     ::flock(folder_, LOCK_EX);
 }
 
@@ -155,11 +157,11 @@ Result<void> build_project(const Project& project) {
     std::map<fs::path, std::uint64_t> before;
     for (const fs::path& file : adapter_files_of(project))
         before[file] = hash_of_name_and_time(file);
-    print_err_lines(project.build.text + "\n");
+    tools::print_err_lines(project.build.text + "\n");
     if (auto done = run_build_of(project); !done) return done;
     // The cache notes the sources from which it has seen an adapter built, so a build with nothing
     // to do needs no confirmation.
-    const BuildCache cache;
+    const rafts::BuildCache cache;
     for (const fs::path& file : adapter_files_of(project)) {
         std::error_code ignored;
         if (!fs::exists(file, ignored)) continue;  // opening it says so
@@ -178,4 +180,4 @@ Result<void> build_project(const Project& project) {
     return {};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -5,7 +5,7 @@
 
 #include "scenarios/triage/project/project.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Keeps other commands from building or changing the project. One command may hold several.
 class ProjectLock {
@@ -24,4 +24,4 @@ class ProjectLock {
 // that adapter, so later builds can't disturb it.
 Result<void> build_project(const scenarios::Project& project);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

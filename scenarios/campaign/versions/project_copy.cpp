@@ -13,7 +13,7 @@
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace fs = std::filesystem;
 
@@ -45,7 +45,7 @@ void remove_build_folders(CopyPlan& plan) {
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
     const std::vector<std::string> listed =
-        git_list(folder, "ls-files -z --cached --others --exclude-standard");
+        host::git_list(folder, "ls-files -z --cached --others --exclude-standard");
     // The list is empty outside a repository, and if git ignores the whole folder.
     if (listed.empty()) add_all_files(folder, "", plan);
     for (const std::string& name : listed) {
@@ -63,7 +63,7 @@ CopyPlan sources_in(const fs::path& folder) {
 // install` would replace the changed library in ~/.m2.
 std::string preamble_of_build(const fs::path& top) {
     std::string variables =
-        fmt::format("{}; export WHITEWATER_COPY={}", unset_git_variables, shell_word(top));
+        fmt::format("{}; export WHITEWATER_COPY={}", host::unset_git_variables, shell_word(top));
     for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})
         variables += fmt::format(R"( {0}="${0} "{1})", name,
                                  shell_word("-Dmaven.repo.local=" + (top / ".m2").string()));
@@ -88,7 +88,7 @@ CopyPlan files_of(const BaseFiles& version) {
 
 std::string content_of(const fs::path& file) {
     if (fs::is_symlink(file)) return fs::read_symlink(file);
-    const Result<Bytes> bytes = read_file(file);
+    const Result<Bytes> bytes = host::read_file(file);
     return std::string(bytes ? as_text(*bytes) : "");  // copying reports the error
 }
 
@@ -117,14 +117,14 @@ ProjectCopy::ProjectCopy(const CopyPlan& plan, fs::path below, std::string scrip
     : below_(std::move(below)), script_(std::move(script)) {
     const std::string name = name_for(plan, purpose);
     cache_.lock(name);
-    entry_ = BuildCache::folder() / name;
+    entry_ = rafts::BuildCache::folder() / name;
     if (cache_.find(name) && is_whole()) {
         // A base's name depends on its files' contents. A name for coverage depends only on their
         // paths, so that copy may be out of date.
         if (purpose == Purpose::coverage) follow_edits(plan);
         return;
     }
-    remove_at_once(entry_);
+    host::remove_at_once(entry_);
     const fs::path files = cache_.begin_entry() / "files";
     fs::create_directories(files / below_);
     for (const auto& [path, original] : plan) {
@@ -138,7 +138,7 @@ ProjectCopy::ProjectCopy(const CopyPlan& plan, fs::path below, std::string scrip
 
 std::string ProjectCopy::name_for(const CopyPlan& plan, Purpose purpose) const {
     std::uint64_t hash = hash_text(fmt::format("{} {} {} {}", script_, below_.string(),
-                                               build_environment(), hash_of_sources()));
+                                               rafts::build_environment(), hash_of_sources()));
     for (const auto& [path, original] : plan) {
         hash = hash_text(path.string(), hash);
         if (purpose == Purpose::base) hash = hash_text(content_of(original), hash);
@@ -159,14 +159,14 @@ bool ProjectCopy::is_whole() const {
     return fs::exists(entry_ / mark_of_whole_copy);
 }
 
-BuildOutcome ProjectCopy::build(const std::string& preamble) const {
-    return run_build(preamble + preamble_of_build(entry_) + script_, folder());
+rafts::BuildOutcome ProjectCopy::build(const std::string& preamble) const {
+    return rafts::run_build(preamble + preamble_of_build(entry_) + script_, folder());
 }
 
 void ProjectCopy::mark_whole() const {
     if (is_whole()) return;
-    write_file(entry_ / mark_of_whole_copy, "");
+    host::write_file(entry_ / mark_of_whole_copy, "");
     cache_.remove_unused();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -10,7 +10,7 @@
 #include "scenarios/rafts/build/build_cache.hpp"
 #include "scenarios/rafts/build/build_process.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // The files of a copy by their relative paths, each with the path of its original.
 using CopyPlan = std::map<std::filesystem::path, std::filesystem::path>;
@@ -49,7 +49,7 @@ class ProjectCopy {
 
     bool is_whole() const;
     // Runs the script, which finds entry() in the variable WHITEWATER_COPY, after `preamble`.
-    BuildOutcome build(const std::string& preamble = "") const;
+    rafts::BuildOutcome build(const std::string& preamble = "") const;
     void mark_whole() const;
 
   private:
@@ -58,8 +58,8 @@ class ProjectCopy {
 
     std::filesystem::path below_;
     std::string script_;
-    BuildCache cache_;
+    rafts::BuildCache cache_;
     std::filesystem::path entry_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

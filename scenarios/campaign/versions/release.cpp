@@ -8,14 +8,14 @@
 #include "scenarios/rafts/build/builder.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 namespace {
 
 // Returns "3.6.0" for "v3.6.0", and for "v3.6.0-rc.1", because a project that releases from
 // branches has only such tags on its main branch. Returns "" for a tag such as "v1.7.3-acme.2".
 std::string release_of_tag(std::string_view tag) {
-    tag = without_v(tag);
+    tag = rafts::without_v(tag);
     const std::string_view numbers = tag.substr(0, tag.find_first_not_of("0123456789."));
     const std::string_view rest = tag.substr(numbers.size());
     const bool is_upstream = rest.empty() || rest.starts_with("-alpha") ||
@@ -25,7 +25,8 @@ std::string release_of_tag(std::string_view tag) {
 
 }  // namespace
 
-std::vector<std::string> releases_behind(const Guest& guest, const LibraryManifest& manifest) {
+std::vector<std::string> releases_behind(const rafts::Guest& guest,
+                                         const rafts::LibraryManifest& manifest) {
     constexpr std::size_t most_tries = 5;
     const scenarios::RaftSource& source = guest.source();
     if (!source.version.empty()) return {source.version};
@@ -41,16 +42,16 @@ std::vector<std::string> releases_behind(const Guest& guest, const LibraryManife
     for (const std::string& clue : clues) {
         const std::string numbers = release_of_tag(clue);
         const std::string release = (manifest.version.starts_with('v') ? "v" : "") + numbers;
-        if (!numbers.empty() && !is_untried(manifest, release) && releases.size() < most_tries &&
-            !std::ranges::contains(releases, release))
+        if (!numbers.empty() && !rafts::is_untried(manifest, release) &&
+            releases.size() < most_tries && !std::ranges::contains(releases, release))
             releases.push_back(release);
     }
     if (!releases.empty()) return releases;
-    print_err(
+    tools::print_err(
         "no tag tells which release {} descends from, so known-bugs compares with {}; "
         "'git fetch --tags --unshallow' may fetch one\n",
         source.checkout, manifest.version);
     return {manifest.version};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

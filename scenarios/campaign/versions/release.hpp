@@ -7,11 +7,12 @@
 #include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/rafts/guest.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // Returns the release that the guest runs, or those on which its checkout may build, with the
 // newest first. A later release would make each bug that upstream has fixed since look like the
 // fork's. Without any clue, this prints a note, and returns the default.
-std::vector<std::string> releases_behind(const Guest& guest, const LibraryManifest& manifest);
+std::vector<std::string> releases_behind(const rafts::Guest& guest,
+                                         const rafts::LibraryManifest& manifest);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

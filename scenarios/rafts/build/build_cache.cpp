@@ -19,7 +19,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace fs = std::filesystem;
 
@@ -29,7 +29,8 @@ std::uintmax_t limit_of_cache() {
     const char* const text = std::getenv("WHITEWATER_CACHE_MIB");
     const auto mebibytes = whole_number<std::uint32_t>(text == nullptr ? "" : text);
     if (!mebibytes && text != nullptr && *text != '\0')
-        print_err("warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024\n");
+        tools::print_err(
+            "warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024\n");
     return std::uintmax_t{mebibytes.value_or(1'024)} << 20U;
 }
 
@@ -63,7 +64,7 @@ void mark_as_in_use(const fs::path& entry) {
 void remove_unless_in_use(const fs::path& entry) {
     const int folder = ::open(entry.c_str(), O_RDONLY | O_CLOEXEC);
     if (folder < 0) return;
-    if (::flock(folder, LOCK_EX | LOCK_NB) == 0) remove_at_once(entry);
+    if (::flock(folder, LOCK_EX | LOCK_NB) == 0) host::remove_at_once(entry);
     ::close(folder);
 }
 
@@ -98,7 +99,7 @@ fs::path BuildCache::note_for(std::uint64_t inputs) const {
 }
 
 void BuildCache::note_result(std::uint64_t inputs, std::uint64_t result) const {
-    FileWriter note(note_for(inputs));
+    host::FileWriter note(note_for(inputs));
     note.write(std::to_string(result));
     note.commit();  // if this fails, the next command only builds again
 }
@@ -115,7 +116,7 @@ void BuildCache::lock(const std::string& build) {
         lock_ = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
     if (lock_ < 0) return write_error_.assign(errno, std::generic_category());
     if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
-    print_err("waiting for another build in {}\n", folder_.string());
+    tools::print_err("waiting for another build in {}\n", folder_.string());
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
 }
 
@@ -170,9 +171,10 @@ std::uint64_t hash_of_tree(const fs::path& folder) {
         if (entry->path().filename() == "target") entry.disable_recursion_pending();
         if (!entry->is_regular_file(unreadable)) continue;
         const std::uint64_t name = hash_text(entry->path().lexically_relative(folder).string());
-        if (const Result<Bytes> file = read_file(entry->path())) sum += hash_bytes(*file, name);
+        if (const Result<Bytes> file = host::read_file(entry->path()))
+            sum += hash_bytes(*file, name);
     }
     return sum;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 // Each entry of the cache is a folder, which appears only when it is complete, and goes at once.
 // Any function may throw std::system_error.
@@ -53,4 +53,4 @@ class BuildCache {
 // Returns a hash of the names and contents of the files in the folder and below.
 std::uint64_t hash_of_tree(const std::filesystem::path& folder);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

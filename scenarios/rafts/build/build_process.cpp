@@ -22,7 +22,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace {
 
@@ -46,7 +46,7 @@ sigset_t signals_to_await() {
 }
 
 void signal_descendants(int signal) {
-    for (const pid_t process : programs::descendants_of(::getpid()).processes)
+    for (const pid_t process : adapters::descendants_of(::getpid()).processes)
         ::kill(process, signal);
 }
 
@@ -82,7 +82,7 @@ bool supervise(const std::string& script, int output, pid_t whitewater) {
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     ::prctl(PR_SET_PDEATHSIG, SIGTERM);
     if (::getppid() != whitewater) return false;  // it was killed before that request
-    const auto watch = programs::FileWatch::of_scope();
+    const auto watch = adapters::FileWatch::of_scope();
     if (watch != nullptr) watch->begin();
     const pid_t shell = ::fork();
     if (shell < 0) return false;
@@ -95,7 +95,7 @@ bool supervise(const std::string& script, int output, pid_t whitewater) {
         while (const pid_t ended = ::waitpid(-1, &status, WNOHANG)) {
             if (ended != shell && ended > 0) continue;
             if (watch != nullptr) end_descendants();  // a daemon can't outlive its watch
-            return ended == shell && status == 0 && programs::FileWatch::breach().empty();
+            return ended == shell && status == 0 && adapters::FileWatch::breach().empty();
         }
     }
     end_descendants();
@@ -146,7 +146,7 @@ bool relay_output(int pipe, std::string& output) {
     const ssize_t size = ::read(pipe, buffer.data(), buffer.size());
     if (size <= 0) return false;
     const std::string text(buffer.data(), static_cast<std::size_t>(size));
-    print_err_bytes(text);
+    tools::print_err_bytes(text);
     if (output.size() > 2 * bytes_to_keep) output.erase(0, bytes_to_keep);
     output += text;
     return true;
@@ -217,4 +217,4 @@ BuildOutcome run_build_command(const std::filesystem::path& folder, const std::s
     return {.places = places_of_errors(output)};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

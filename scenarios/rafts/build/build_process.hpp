@@ -8,7 +8,7 @@
 
 #include "scenarios/host/text_lines.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 struct BuildOutcome {
     bool has_succeeded = false;
@@ -26,4 +26,4 @@ BuildOutcome run_build_command(const std::filesystem::path& folder, const std::s
 // Returns BuildOutcome::places for the output of a compiler for C, C++, Go, Rust, or Java.
 std::vector<std::string> places_of_errors(std::string_view output);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

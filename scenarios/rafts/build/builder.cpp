@@ -19,7 +19,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace fs = std::filesystem;
 
@@ -81,7 +81,7 @@ std::optional<std::uint64_t> hash_of_files(const fs::path& top) {
             if (exists_outside(path, top)) return std::nullopt;
             sum += hash_text(fs::weakly_canonical(path).native(), hash_text(path.native()));
         } else if (entry->is_regular_file()) {
-            const Result<Bytes> start = read_file(path, most_bytes_to_read);
+            const Result<Bytes> start = host::read_file(path, most_bytes_to_read);
             if (!start || names_path_outside(path, as_text(*start), top)) return std::nullopt;
             // A build tool may have missed a change because of the file's time. Then `touch` must
             // lead to another build.
@@ -110,8 +110,8 @@ std::optional<std::uint64_t> hash_of_checkout(const fs::path& checkout) {
         if (!files) return std::nullopt;
         // A builder names the version after the commit, and after whether git sees changes.
         const std::string state =
-            git_output(top, "rev-parse HEAD").value_or("") +
-            git_output(top, "--no-optional-locks status --porcelain .").value_or("");
+            host::git_output(top, "rev-parse HEAD").value_or("") +
+            host::git_output(top, "--no-optional-locks status --porcelain .").value_or("");
         return combine(hash_text(state, *files), hash_of_environment());
     } catch (const fs::filesystem_error&) {
         return std::nullopt;
@@ -194,12 +194,12 @@ Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manif
         origin = "from " + request.checkout;
     }
     if (request.has_coverage) arguments.emplace_back("--coverage");
-    print_err("building {} with {} {}{}\n", manifest.name, manifest.library, origin,
-              request.has_coverage ? ", for coverage" : "");
+    tools::print_err("building {} with {} {}{}\n", manifest.name, manifest.library, origin,
+                     request.has_coverage ? ", for coverage" : "");
     const std::string command = builder_command(manifest, arguments) + " > /dev/null";
     if (const BuildOutcome build = run_build_command(manifest.folder, command); !build)
         return about("--raft", "cannot build " + manifest.name + build.places_text());
-    const Result<Bytes> file = read_file(adapter_in(out));
+    const Result<Bytes> file = host::read_file(adapter_in(out));
     if (!file) return file.errors();
     return hash_bytes(*file);
 }
@@ -218,7 +218,7 @@ bool is_exact_version(const std::string& version) {
 }
 
 std::string build_environment() {
-    const fs::path guests = installed_folder("guests");
+    const fs::path guests = host::installed_folder("guests");
     const fs::path header = (guests / "../../../include").lexically_normal();
     return fmt::format("WHITEWATER_INCLUDE={} WHITEWATER_GUESTS={}", shell_word(header),
                        shell_word(guests));
@@ -234,8 +234,8 @@ BuildOutcome run_build(const std::string& script, const fs::path& folder) {
 std::optional<std::string> run_builder(const LibraryManifest& manifest,
                                        const std::vector<std::string>& arguments,
                                        const std::string& variables) {
-    return command_output_in(manifest.folder,
-                             variables + " " + builder_command(manifest, arguments));
+    return host::command_output_in(manifest.folder,
+                                   variables + " " + builder_command(manifest, arguments));
 }
 
 // Returns the adapter from the cache, and builds it first if it is missing. An entry is named after
@@ -249,7 +249,7 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
     const std::optional<std::uint64_t> sources = hash_of_sources(manifest, request);
     // Ignore a missing toolchain here, because the builder will say what to install.
     const std::string toolchain =
-        command_output_in(manifest.folder, manifest.version_command + " 2>&1").value_or("");
+        host::command_output_in(manifest.folder, manifest.version_command + " 2>&1").value_or("");
     const auto entry_for = [&](std::uint64_t hash) {
         return fmt::format("{}-{:016x}{}", manifest.folder.filename().string(),
                            hash_text(toolchain, hash), request.has_coverage ? "-coverage" : "");
@@ -283,4 +283,4 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
     }
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

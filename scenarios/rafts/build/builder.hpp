@@ -12,7 +12,7 @@
 #include "scenarios/rafts/build/build_process.hpp"
 #include "scenarios/rafts/build/manifest.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 struct BuildRequest {
     std::string version{};   // of the library; empty: the one in library.json
@@ -65,4 +65,4 @@ inline std::string limit_of_builds() {
     return assignments;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -11,7 +11,7 @@
 
 #include "scenarios/host/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace {
 
@@ -101,9 +101,10 @@ Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::stri
     const Result<std::string> table = table_of_counters(adapter, counters);
     if (!table) return table.errors();
     Result<std::string> summary = coverage_summary(*table, adapter.manifest.replaced);
-    if (summary && write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
+    if (summary &&
+        host::write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
         *summary += fmt::format("  {} has each function\n", table_file);
     return summary;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -8,7 +8,7 @@
 
 #include "scenarios/rafts/build/builder.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 struct CoveredFunction {
     std::string file;
@@ -37,4 +37,4 @@ Result<std::string> coverage_summary(std::string_view table,
 Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
                                     const std::string& table_file);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

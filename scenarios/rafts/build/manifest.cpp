@@ -14,7 +14,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/saved/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 namespace fs = std::filesystem;
 
@@ -40,7 +40,7 @@ Result<fs::path> folder_of_adapter(const std::string& raft) {
     if (!shipped) return shipped.errors();
     const std::vector<std::string>& names = *shipped;
     if (std::ranges::contains(names, raft))
-        return fs::canonical(installed_folder("guests") / raft.substr(1), ignored);
+        return fs::canonical(host::installed_folder("guests") / raft.substr(1), ignored);
     return about("--raft",
                  fmt::format("{} is none of {}{}", raft, fmt::join(names, ", "),
                              scenarios::did_you_mean(raft, {names.begin(), names.end()})));
@@ -51,14 +51,14 @@ Result<fs::path> folder_of_adapter(const std::string& raft) {
 fs::path builder_named(const std::string& name, const fs::path& folder) {
     constexpr std::string_view prefix = "whitewater-";
     if (!name.starts_with(prefix)) return folder / name;
-    return installed_folder("guests") / name.substr(prefix.size()) / name;
+    return host::installed_folder("guests") / name.substr(prefix.size()) / name;
 }
 
 // Parses the file, and calls `read(json, field)`. `field(key)` returns that field and remembers its
 // key, so that an error can say which field is missing or has the wrong type.
 template <class Read>
 Result<void> read_manifest(const std::string& file, const Read& read) {
-    const Result<Bytes> text = read_file(file, largest_manifest);
+    const Result<Bytes> text = host::read_file(file, largest_manifest);
     if (!text) return text.errors();
     // read_file() stops soon after the limit, but reports no error for that.
     if (text->size() > largest_manifest) return about(file, "it has more than 64 KiB");
@@ -149,7 +149,8 @@ Result<std::vector<std::string>> field_of_manifest(const std::string& name) {
 }
 
 Result<std::vector<std::string>> shipped_libraries() {
-    const Result<std::vector<std::string>> folders = entries_of(installed_folder("guests"));
+    const Result<std::vector<std::string>> folders =
+        host::entries_of(host::installed_folder("guests"));
     if (!folders) return folders.errors();
     std::vector<std::string> names;
     std::error_code ignored;
@@ -159,4 +160,4 @@ Result<std::vector<std::string>> shipped_libraries() {
     return names;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

@@ -9,7 +9,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::rafts {
 
 // The contents of an adapter's library.json. tools/guests/library.md describes the fields, and what
 // a builder must do.
@@ -50,4 +50,4 @@ Result<std::vector<std::string>> field_of_manifest(const std::string& name);
 // Returns the sorted names of the adapters that are installed with the program, such as "@etcd".
 Result<std::vector<std::string>> shipped_libraries();
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::rafts

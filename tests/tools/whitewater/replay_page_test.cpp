@@ -50,21 +50,22 @@ std::string contents_of(const std::string& page, const std::string& id) {
 }
 
 TEST(Base64, MatchesTheExamplesOfRfc4648) {
-    EXPECT_EQ(base64(""), "");
-    EXPECT_EQ(base64("f"), "Zg==");
-    EXPECT_EQ(base64("fo"), "Zm8=");
-    EXPECT_EQ(base64("foo"), "Zm9v");
-    EXPECT_EQ(base64("foobar"), "Zm9vYmFy");
-    EXPECT_EQ(base64("\xFB\xFF"), "+/8=");
+    EXPECT_EQ(campaign::base64(""), "");
+    EXPECT_EQ(campaign::base64("f"), "Zg==");
+    EXPECT_EQ(campaign::base64("fo"), "Zm8=");
+    EXPECT_EQ(campaign::base64("foo"), "Zm9v");
+    EXPECT_EQ(campaign::base64("foobar"), "Zm9vYmFy");
+    EXPECT_EQ(campaign::base64("\xFB\xFF"), "+/8=");
 }
 
 TEST(ReplayPage, ContainsTheTrace) {
     const Bytes trace = trace_with("put x 1");
-    EXPECT_EQ(contents_of(replay_page(trace, {}), "trace"), base64(as_text(ByteView(trace))));
+    EXPECT_EQ(contents_of(campaign::replay_page(trace, {}), "trace"),
+              campaign::base64(as_text(ByteView(trace))));
 }
 
 TEST(ReplayPage, ContainsTheSimulatorEvenWithoutATrace) {
-    const std::string page = replay_page({}, {});
+    const std::string page = campaign::replay_page({}, {});
     EXPECT_EQ(contents_of(page, "trace"), "");
     const std::string module = contents_of(page, "module");
     EXPECT_TRUE(module.starts_with("H4sI")) << module.substr(0, 80);  // gzip
@@ -96,17 +97,18 @@ TEST(ReplayPage, NamesTheCauseOfTheExplanation) {
 
 TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {
     const std::string hostile = "</script><script>alert(1)</script><!-- {{whitewater trace}} \xFF";
-    const std::string harmless = replay_page(trace_with("x"), report_with("x"));
-    const std::string page = replay_page(trace_with(hostile), report_with(hostile));
+    const std::string harmless = campaign::replay_page(trace_with("x"), report_with("x"));
+    const std::string page = campaign::replay_page(trace_with(hostile), report_with(hostile));
     EXPECT_FALSE(page.contains("alert(1)</script>"));
     EXPECT_EQ(std::ranges::count(page, '<'), std::ranges::count(harmless, '<'));
     const auto json = nlohmann::json::parse(contents_of(page, "story"));
     EXPECT_EQ(json["findings"][0]["sentence"].get<std::string>().substr(0, 9), "</script>");
-    EXPECT_EQ(contents_of(page, "trace"), base64(as_text(ByteView(trace_with(hostile)))));
+    EXPECT_EQ(contents_of(page, "trace"), campaign::base64(as_text(ByteView(trace_with(hostile)))));
 }
 
 TEST(ReplayPage, IsAscii) {
-    const std::string page = replay_page(trace_with("\xE2\x9C\x93"), report_with("\xE2\x9C\x93"));
+    const std::string page =
+        campaign::replay_page(trace_with("\xE2\x9C\x93"), report_with("\xE2\x9C\x93"));
     EXPECT_TRUE(
         std::ranges::all_of(page, [](char c) { return static_cast<unsigned char>(c) < 0x80; }));
 }

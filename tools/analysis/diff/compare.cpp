@@ -12,10 +12,9 @@
 #include "sim/trace/names.hpp"
 #include "tools/analysis/diff/diff.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using linearizability::CompactProbeTable;
-using sim::Kind;
 using sim::Record;
 using sim::Trace;
 
@@ -146,15 +145,15 @@ class Comparer {
     // Returns true if the event is a step or a fault of the scenario.
     bool is_step_or_fault(const EventPair& pair) const {
         const ComparedTrace& side = pair.a != 0 ? a_ : b_;
-        const Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
-        return kind == Kind::fault_on || kind == Kind::fault_off ||
+        const sim::Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
+        return kind == sim::Kind::fault_on || kind == sim::Kind::fault_off ||
                name_of(kind, side.trace.schema) == "step";
     }
 
     // Returns the node that the event affects. The trace records a loss at the sender, but only the
     // receiver misses the message.
     static NodeId place_of(const Record& record) {
-        return record.kind == Kind::drop ? record.peer : record.node;
+        return record.kind == sim::Kind::drop ? record.peer : record.node;
     }
 
     // Returns true if a message was sent at the same time in both runs, but arrived or was lost
@@ -162,7 +161,7 @@ class Comparer {
     bool is_network_difference(const EventPair& pair) const {
         const auto is_by_network = [](const Record& record) {
             const bool is_of_receiver =
-                record.kind == Kind::drop &&
+                record.kind == sim::Kind::drop &&
                 record.b == static_cast<std::uint64_t>(sim::DropCause::down);
             return ends_earlier_message(record) && !is_of_receiver;
         };
@@ -192,9 +191,9 @@ class Comparer {
             return explained == no_root_difference && !result_.roots.empty() ? 0 : explained;
         ComparedTrace& side = pair.a != 0 ? a_ : b_;
         const Record& record = side.at(pair.order());
-        if (record.kind == Kind::fault_on) side.faults[record.a] = explained;
+        if (record.kind == sim::Kind::fault_on) side.faults[record.a] = explained;
         const auto begun = side.faults.find(record.a);
-        const bool is_end = record.kind == Kind::fault_off && begun != side.faults.end();
+        const bool is_end = record.kind == sim::Kind::fault_off && begun != side.faults.end();
         return is_end ? begun->second : explained;
     }
 
@@ -369,7 +368,7 @@ class EventNamer {
     std::uint64_t name_of_event(const Record& record, std::string_view text) {
         if (ends_earlier_message(record)) {
             const std::uint64_t ended = ends_[record.msg]++;
-            const std::uint64_t copy = record.kind == Kind::deliver ? record.b : ended;
+            const std::uint64_t copy = record.kind == sim::Kind::deliver ? record.b : ended;
             return combine(combine(hash_text("end"), result_.names[record.msg - 1]), copy);
         }
         const KindIdentity& row = rows_[std::to_underlying(record.kind)];
@@ -380,7 +379,7 @@ class EventNamer {
         const KindIdentity& row = rows_[std::to_underlying(record.kind)];
         std::uint32_t parts = ~(row.identity->by | row.identity->noise | cause_part);
         if (ends_earlier_message(record)) parts = ~std::uint32_t{cause_part};
-        if (record.kind == Kind::deliver && ends_earlier_message(record))
+        if (record.kind == sim::Kind::deliver && ends_earlier_message(record))
             parts &= ~std::uint32_t{b_part};
         parts &= ~std::uint32_t{details_part};  // the messages of old traces have none
         std::uint64_t content =
@@ -473,4 +472,4 @@ OperationAliases replaced_operations(const Trace& a, const Trace& b) {
     return aliases;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

@@ -11,7 +11,7 @@
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 // An event that differs between the traces A and B.
 struct Difference {
@@ -115,4 +115,4 @@ inline bool ends_earlier_message(const sim::Record& record) {
     return explain::ends_message(record) && record.msg != 0 && record.msg < record.seq;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

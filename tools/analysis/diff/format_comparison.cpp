@@ -13,7 +13,7 @@
 #include "sim/base/text.hpp"
 #include "tools/analysis/diff/diff.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using sim::Record;
 using sim::Trace;
@@ -274,4 +274,4 @@ std::string format_comparison(const Trace& a, const Trace& b, const Comparison& 
     return ComparisonFormatter(a, b, comparison, options).text();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

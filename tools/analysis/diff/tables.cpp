@@ -9,7 +9,7 @@
 #include "sim/base/text.hpp"
 #include "tools/analysis/diff/diff.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using explain::word_or_number;
 using sim::Names;
@@ -176,13 +176,13 @@ std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
     add("  input", {a.describe(input.a)});
     const std::vector<std::string> actions_a = actions_after(a, input.a);
     const std::vector<std::string> actions_b = actions_after(b, input.b);
-    const std::vector<std::string> only_a = without_lines(actions_a, actions_b);
-    const std::vector<std::string> only_b = without_lines(actions_b, actions_a);
+    const std::vector<std::string> only_a = host::without_lines(actions_a, actions_b);
+    const std::vector<std::string> only_b = host::without_lines(actions_b, actions_a);
     if (only_a.empty() && only_b.empty()) return {};
-    add("  both", without_lines(actions_a, only_a));
+    add("  both", host::without_lines(actions_a, only_a));
     add("* only A", only_a);
     add("* only B", only_b);
     return rows;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

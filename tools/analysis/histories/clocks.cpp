@@ -10,7 +10,7 @@
 
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 namespace {
 
@@ -279,4 +279,4 @@ TimeDefects time_defects_of(const Log& log, const std::vector<std::string>& igno
     return defects;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

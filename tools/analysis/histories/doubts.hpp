@@ -16,17 +16,17 @@
 #include "tools/analysis/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 // Returns the verdict of another reading if it differs from `verdict`.
 std::optional<LogVerdict> other_verdict(const linearizability::Log& reading,
                                         const LogVerdict& verdict,
-                                        const CheckHistoryOptions& options);
+                                        const tools::CheckHistoryOptions& options);
 
 // Judges the other readings of the log, and adds a doubt to its omissions for each that has another
 // verdict. `exact` is the log with its spellings kept apart, if it has any.
 void try_other_readings(linearizability::Log& log, const std::optional<linearizability::Log>& exact,
-                        const LogVerdict& verdict, const CheckHistoryOptions& options);
+                        const LogVerdict& verdict, const tools::CheckHistoryOptions& options);
 
 // Returns a command for each reading of each doubt, and one that ignores them all.
 //
@@ -35,15 +35,15 @@ void try_other_readings(linearizability::Log& log, const std::optional<lineariza
 // and last after a pass.
 std::vector<std::string> commands_to_settle(const std::vector<linearizability::Omission>& doubts,
                                             linearizability::Judgement as_read,
-                                            const CheckHistoryOptions& options);
+                                            const tools::CheckHistoryOptions& options);
 
 // Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
 //
 // If it has merged any spellings, returns a copy of the log in which they still differ. The caller
 // judges that, too. The copy has one more entry in its list of ignored input, to report if the two
 // verdicts differ.
-std::optional<linearizability::Log> unify_value_spellings(linearizability::Log& log,
-                                                          const CheckHistoryOptions& options);
+std::optional<linearizability::Log> unify_value_spellings(
+    linearizability::Log& log, const tools::CheckHistoryOptions& options);
 
 // Finds signs that the times of a history were rounded, or come from clocks that differ.
 
@@ -66,7 +66,7 @@ TimeDefects time_defects_of(const linearizability::Log& log,
 // known agree with it. Returns a doubt for each field whose meaning isn't known, unless one reading
 // of it fits the whole history.
 std::vector<linearizability::Omission> judge_replies(const linearizability::Log& log,
-                                                     const CheckHistoryOptions& options,
+                                                     const tools::CheckHistoryOptions& options,
                                                      LogVerdict& verdict);
 
 // Decides by their values whether the unknown fields of a history could change its verdict.
@@ -76,7 +76,7 @@ std::vector<linearizability::Omission> judge_replies(const linearizability::Log&
 // of the history again.
 std::vector<linearizability::Omission> doubtful_fields(const linearizability::Log& log,
                                                        const LogVerdict& verdict,
-                                                       const CheckHistoryOptions& options);
+                                                       const tools::CheckHistoryOptions& options);
 
 // Says what was read of a history and what was ignored, as text and as JSON.
 
@@ -103,4 +103,4 @@ std::string doubt_text(const linearizability::Log& log, const linearizability::O
 nlohmann::ordered_json ignored_json(const linearizability::Log& log,
                                     const std::vector<linearizability::Omission>& doubts);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

@@ -16,7 +16,7 @@
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/histories/parse_data.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using namespace linearizability;
 
@@ -68,7 +68,7 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
     return *std::ranges::max_element(cells, {}, likeness);
 }
 
-void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
+void try_spaces(Log& log, const LogVerdict& verdict, const tools::CheckHistoryOptions& options) {
     const std::vector<TrimmedCell> cells = trimmed_cells(log);
     if (cells.empty()) return;
     Log with_spaces = *log.with_spaces;
@@ -87,7 +87,8 @@ void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& 
         place.file, place.line);
 }
 
-void try_missing_key(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
+void try_missing_key(Log& log, const LogVerdict& verdict,
+                     const tools::CheckHistoryOptions& options) {
     const auto read = std::ranges::find_if(verdict.core, [&](std::size_t i) {
         return is_read_operation(log.operations[i].f) &&
                may_stand_for_nil(log.operations[i].result);
@@ -117,7 +118,7 @@ bool keeps_evidence(std::string_view option) {
 }  // namespace
 
 std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& verdict,
-                                        const CheckHistoryOptions& options) {
+                                        const tools::CheckHistoryOptions& options) {
     Result<LogVerdict> other =
         judge_log(reading, options.model, options.budget, TimelineOf::violations);
     if (!other) return LogVerdict{};
@@ -127,14 +128,14 @@ std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& ve
 }
 
 void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
-                        const CheckHistoryOptions& options) {
+                        const tools::CheckHistoryOptions& options) {
     if (exact && other_verdict(*exact, verdict, options)) log.omissions = exact->omissions;
     if (log.with_spaces) try_spaces(log, verdict, options);
     if (!options.is_exact) try_missing_key(log, verdict, options);
 }
 
 std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts, Judgement as_read,
-                                            const CheckHistoryOptions& options) {
+                                            const tools::CheckHistoryOptions& options) {
     std::vector<std::string> commands;
     std::ptrdiff_t safe_count = 0;  // of the first commands, which keep all evidence
     std::string ignoring_all = options.command;
@@ -272,7 +273,7 @@ bool may_have_spellings(Log& log) {
 // first spelling. Only the user knows whether they are equal. So this also returns a copy in which
 // they differ, and the caller reports a doubt if the two get different verdicts. With --exact,
 // `log` itself becomes that copy. Returns nullopt if there is nothing to compare.
-std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& options) {
+std::optional<Log> unify_value_spellings(Log& log, const tools::CheckHistoryOptions& options) {
     if (!may_have_spellings(log)) return std::nullopt;
     // These are by meaning, such as "value 7".
     std::map<std::string, Datum> first_spellings;
@@ -323,4 +324,4 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
     return exact;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

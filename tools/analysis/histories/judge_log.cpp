@@ -16,7 +16,7 @@
 #include "tools/importers/histories/parse_data.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using namespace linearizability;
 
@@ -392,4 +392,4 @@ Datum initial_value(std::string_view text, DataStore& store) {
     return is_another_number ? as_text : value;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

@@ -16,7 +16,7 @@
 #include "sim/base/result.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 // The result of a check. Lists of numbers are indices into Log::operations.
 struct LogVerdict {
@@ -143,4 +143,4 @@ std::string hint_at(const std::string& value, std::string_view state);
 std::string hint_at_start(const linearizability::Log& log, linearizability::StoreModel model,
                           const linearizability::Operation& culprit, const Deadline& deadline);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

@@ -10,7 +10,7 @@
 #include "kv/linearizability/models/models.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using namespace linearizability;
 
@@ -179,4 +179,4 @@ void draw_core(const Log& log, LogVerdict& verdict) {
     mark_core(verdict);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

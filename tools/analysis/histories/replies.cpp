@@ -14,7 +14,7 @@
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using namespace linearizability;
 
@@ -66,7 +66,7 @@ using RolesOfReplies = std::map<SortOfReply, ReplyRole>;
 
 class ReplyJudge {
   public:
-    ReplyJudge(const Log& log, const CheckHistoryOptions& options, History history,
+    ReplyJudge(const Log& log, const tools::CheckHistoryOptions& options, History history,
                const LogVerdict& without_replies)
         : log_(log),
           ignore_(options.ignore),
@@ -234,7 +234,7 @@ std::vector<Omission> doubts_about_outcomes(const Log& log) {
 
 }  // namespace
 
-std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& options,
+std::vector<Omission> judge_replies(const Log& log, const tools::CheckHistoryOptions& options,
                                     LogVerdict& verdict) {
     const std::optional<StoreModel> model = store_model_named(verdict.model);
     if (log.replies_to_writes.empty() || !model) return {};
@@ -278,4 +278,4 @@ std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& o
     return doubts;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

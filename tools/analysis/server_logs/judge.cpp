@@ -19,7 +19,7 @@
 #include "raft/invariants/safety/names.hpp"
 #include "raft/invariants/safety/term_runs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using raft::Check;
 using raft::EntryId;
@@ -32,13 +32,13 @@ namespace {
 // Collects what the checks of server logs find.
 
 struct Involved {
-    std::vector<const ServerEvent*> events;  // one for each server, the main one first
+    std::vector<const importers::ServerEvent*> events;  // one for each server, the main one first
     std::vector<raft::EntryId> entries{};
 };
 
 class VerdictBuilder {
   public:
-    explicit VerdictBuilder(const ServerLogs& logs) : logs_(logs) {}
+    explicit VerdictBuilder(const importers::ServerLogs& logs) : logs_(logs) {}
 
     // Counts a comparison of two things that could have differed.
     void count(raft::Check check) { ++verdict_.comparisons[std::to_underlying(check)]; }
@@ -46,7 +46,7 @@ class VerdictBuilder {
     // 1].
     void add(raft::Check check, const char* variant, Involved involved, std::string sentence) {
         raft::Violation violation = raft::violation_of(check, variant, std::move(sentence));
-        for (const ServerEvent* event : involved.events)
+        for (const importers::ServerEvent* event : involved.events)
             violation.involved.push_back(NodeId{static_cast<std::uint32_t>(event->server + 1)});
         violation.entries = std::move(involved.entries);
         for (raft::EntryId& entry : violation.entries) entry.index.value -= logs_.index_shift;
@@ -54,11 +54,11 @@ class VerdictBuilder {
     }
 
     // Returns the line of the event, such as "n2.log:17".
-    std::string place(const ServerEvent& event) const {
+    std::string place(const importers::ServerEvent& event) const {
         return fmt::format("{}:{}", logs_.files[event.file], event.line);
     }
     // Returns the server and the line, such as "n2 (n2.log:17)".
-    std::string name(const ServerEvent& event) const {
+    std::string name(const importers::ServerEvent& event) const {
         return fmt::format("{} ({})", logs_.servers[event.server].name, place(event));
     }
 
@@ -74,7 +74,7 @@ class VerdictBuilder {
     ServerLogVerdict& verdict() { return verdict_; }
 
   private:
-    const ServerLogs& logs_;
+    const importers::ServerLogs& logs_;
     ServerLogVerdict verdict_;
 };
 
@@ -90,32 +90,32 @@ class Agreement {
     explicit Agreement(VerdictBuilder& verdict) : verdict_(verdict) {}
 
     // A server became leader.
-    void add_leader(const ServerEvent& event);
+    void add_leader(const importers::ServerEvent& event);
     // A server appended an entry after one of term `parent` (0: unknown).
-    void add_entry(const ServerEvent& event, raft::Term parent);
+    void add_entry(const importers::ServerEvent& event, raft::Term parent);
     // A server knows that `entry` is committed, because it advanced its commit index or applied it.
-    void add_committed(const ServerEvent& event, raft::EntryId entry);
+    void add_committed(const importers::ServerEvent& event, raft::EntryId entry);
     // A leadership ended. The leader had appended all entries after `base` up to `last`.
-    void add_leadership(const ServerEvent& elected, raft::Index base, raft::Index last);
+    void add_leadership(const importers::ServerEvent& elected, raft::Index base, raft::Index last);
 
     // Compares the leaders' logs with what is committed. Call it once, after all events.
     void finish();
 
   private:
     struct KnownEntry {
-        const ServerEvent* event;  // the first
+        const importers::ServerEvent* event;  // the first
         raft::Term parent;
         std::optional<std::uint64_t> data;
     };
     struct CommittedEntry {
-        const ServerEvent* event;  // the first
+        const importers::ServerEvent* event;  // the first
         raft::EntryId entry;
         raft::Term by;  // it was committed in this term or earlier
         std::optional<std::uint64_t> data;
         std::optional<std::uint64_t> state;
     };
     struct Leadership {
-        const ServerEvent* elected;
+        const importers::ServerEvent* elected;
         raft::Index base;
         raft::Index last;
         std::size_t appends;                     // the number of those before its end
@@ -129,7 +129,7 @@ class Agreement {
     void leader_completeness(const Leadership& leader);
 
     VerdictBuilder& verdict_;
-    std::map<raft::Term, const ServerEvent*> leaders_;  // the first of each term
+    std::map<raft::Term, const importers::ServerEvent*> leaders_;  // the first of each term
     std::map<raft::EntryId, KnownEntry> entries_;
     std::map<raft::Index, CommittedEntry> committed_;
     std::vector<Leadership> leaderships_;
@@ -182,8 +182,8 @@ bool hashes_differ(const Hash& a, const Hash& b) {
 // n1's file, the bound is 4. For all we know then, the entry was committed after n3's term, so n3
 // passes.
 
-void Agreement::add_leader(const ServerEvent& event) {
-    const ServerEvent& first = *leaders_.emplace(event.term, &event).first->second;
+void Agreement::add_leader(const importers::ServerEvent& event) {
+    const importers::ServerEvent& first = *leaders_.emplace(event.term, &event).first->second;
     verdict_.count(Check::election_safety);
     if (first.server == event.server) return;
     verdict_.add(Check::election_safety, "two_leaders", {{&event, &first}},
@@ -195,7 +195,7 @@ void Agreement::add_leader(const ServerEvent& event) {
 // Checks Log Matching: all servers that append an entry with this index and term must have the same
 // data in it, and an entry of the same term before it. `parent` is that term, or 0 if it is
 // unknown. The first report of the entry is kept, and later ones fill in what it left out.
-void Agreement::add_entry(const ServerEvent& event, Term parent) {
+void Agreement::add_entry(const importers::ServerEvent& event, Term parent) {
     // leader_completeness() needs every append, in order, to find what a leader's log held.
     appends_.emplace_back(event.server, event.entry.index, appends_.size(), event.entry.term);
     const auto [position, is_new] =
@@ -220,8 +220,8 @@ void Agreement::add_entry(const ServerEvent& event, Term parent) {
 // Records that a server has committed or applied `entry`, and checks that against the first report
 // for the same index. If they agree, the new report fills in what was unknown, and may show that
 // the entry was committed in an earlier term than we knew.
-void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
-    const bool is_applied = event.kind == ServerEvent::Kind::apply;
+void Agreement::add_committed(const importers::ServerEvent& event, EntryId entry) {
+    const bool is_applied = event.kind == importers::ServerEvent::Kind::apply;
     const CommittedEntry reported{&event, entry, event.term, is_applied ? event.data : Hash{},
                                   is_applied ? event.state : Hash{}};
     const auto [position, is_new] = committed_.emplace(entry.index, reported);
@@ -263,7 +263,7 @@ void Agreement::state_machine_safety(const CommittedEntry& known, const Committe
     }
 }
 
-void Agreement::add_leadership(const ServerEvent& elected, Index base, Index last) {
+void Agreement::add_leadership(const importers::ServerEvent& elected, Index base, Index last) {
     leaderships_.push_back({&elected, base, last, appends_.size()});
 }
 
@@ -323,16 +323,16 @@ void Agreement::leader_completeness(const Leadership& leader) {
                              verdict_.place(*committed.event), verdict_.text(own)));
 }
 
-using LogKind = ServerEvent::Kind;
+using LogKind = importers::ServerEvent::Kind;
 
 // A server as its log describes it since its last start.
 class ServerFollower {
   public:
-    ServerFollower(const ServerLogs& logs, VerdictBuilder& verdict, Agreement& agreement)
+    ServerFollower(const importers::ServerLogs& logs, VerdictBuilder& verdict, Agreement& agreement)
         : logs_(logs), verdict_(verdict), agreement_(agreement) {}
 
     // `life` counts how often the server's process may have started, with all of its groups.
-    void take(const ServerEvent& e, std::size_t life) {
+    void take(const importers::ServerEvent& e, std::size_t life) {
         if (e.is_out_of_order) return agreement_.add_leader(e);
         if (std::exchange(life_, life) != life) start({});
         if (e.kind == LogKind::presence) return;
@@ -382,7 +382,7 @@ class ServerFollower {
         if (vote_ != nullptr && !vote_->is_durable) vote_ = nullptr;
     }
 
-    void monotonic_term(const ServerEvent& e) {
+    void monotonic_term(const importers::ServerEvent& e) {
         if (term_ != Term{}) verdict_.count(Check::monotonic_term);
         if (e.term < term_)
             verdict_.add(Check::monotonic_term, "decreased", {{&e}},
@@ -391,7 +391,7 @@ class ServerFollower {
         term_ = e.term;
     }
 
-    void vote(const ServerEvent& e) {
+    void vote(const importers::ServerEvent& e) {
         if (vote_ != nullptr) {
             verdict_.count(Check::vote_once_per_term);
             if (vote_->term == e.term && vote_->candidate != e.candidate)
@@ -406,7 +406,7 @@ class ServerFollower {
     }
 
     // A server may log an entry again that it already has. Then nothing changes.
-    void append(const ServerEvent& e) {
+    void append(const importers::ServerEvent& e) {
         const Index index = e.entry.index;
         if (elected_ != nullptr && log_) verdict_.count(Check::leader_append_only);
         const bool is_inside = log_ && index > log_->base() && index <= log_->last().index;
@@ -418,13 +418,13 @@ class ServerFollower {
         log_->extend(e.entry.term, index);
     }
 
-    void truncate(const ServerEvent& e) {
+    void truncate(const importers::ServerEvent& e) {
         if (log_ && e.entry.index <= log_->base()) log_.reset();
         if (log_ && e.entry.index <= log_->last().index) remove_from(e);
     }
 
     // Removes the entry with the event's index, and all after it. REQUIRES: log_ has that entry.
-    void remove_from(const ServerEvent& e) {
+    void remove_from(const importers::ServerEvent& e) {
         const EntryId removed{log_->term_at(e.entry.index), e.entry.index};
         if (elected_ != nullptr)
             verdict_.add(Check::leader_append_only, "removed_own_entries", {{&e}, {removed}},
@@ -441,7 +441,7 @@ class ServerFollower {
         log_->truncate(removed.index);
     }
 
-    void commit(const ServerEvent& e) {
+    void commit(const importers::ServerEvent& e) {
         const Index index = e.entry.index;
         if (commit_ != Index{}) verdict_.count(Check::monotonic_commit);
         if (index < commit_)
@@ -460,7 +460,7 @@ class ServerFollower {
 
     // The first commit index after a start isn't judged, because a server may log only then what it
     // knew before it became leader.
-    void commits_own_term_only(const ServerEvent& e) {
+    void commits_own_term_only(const importers::ServerEvent& e) {
         if (elected_ == nullptr || commit_ == Index{} || e.entry.index <= commit_) return;
         verdict_.count(Check::commits_own_term_only);
         const EntryId last{log_->term_at(e.entry.index), e.entry.index};
@@ -471,15 +471,15 @@ class ServerFollower {
                                  verdict_.name(e), e.term.value, verdict_.text(last)));
     }
 
-    const ServerLogs& logs_;
+    const importers::ServerLogs& logs_;
     VerdictBuilder& verdict_;
     Agreement& agreement_;
     std::size_t life_ = 0;
     Term term_;
-    const ServerEvent* elected_ = nullptr;  // since this event, it is leader
-    std::optional<raft::TermRuns> log_;     // the part that is known
+    const importers::ServerEvent* elected_ = nullptr;  // since this event, it is leader
+    std::optional<raft::TermRuns> log_;                // the part that is known
     Index commit_;
-    const ServerEvent* vote_ = nullptr;  // the latest
+    const importers::ServerEvent* vote_ = nullptr;  // the latest
 };
 
 // The checks that don't need to know how the events of different servers interleave.
@@ -490,13 +490,14 @@ constexpr std::array possible = {
     Check::vote_once_per_term,
 };
 
-raft::EvidenceSet missing_evidence(const ServerLogs& logs) {
+raft::EvidenceSet missing_evidence(const importers::ServerLogs& logs) {
     raft::EvidenceSet missing;
     for (const auto& [kind, evidence] :
          {std::pair(LogKind::leader, Evidence::roles), std::pair(LogKind::vote, Evidence::votes),
           std::pair(LogKind::append, Evidence::log), std::pair(LogKind::commit, Evidence::commits),
           std::pair(LogKind::apply, Evidence::states)}) {
-        const bool is_there = std::ranges::contains(logs.events, kind, &ServerEvent::kind);
+        const bool is_there =
+            std::ranges::contains(logs.events, kind, &importers::ServerEvent::kind);
         if (!is_there) missing.insert(evidence);
     }
     return missing;
@@ -511,13 +512,13 @@ std::string reason_for(Check check, raft::EvidenceSet missing) {
 
 }  // namespace
 
-ServerLogVerdict judge_server_logs(const ServerLogs& logs, raft::Gravity fail_on) {
+ServerLogVerdict judge_server_logs(const importers::ServerLogs& logs, raft::Gravity fail_on) {
     VerdictBuilder builder(logs);
     builder.verdict().findings.fail_on(fail_on);
     std::vector<Agreement> groups(logs.groups.size() + 1, Agreement(builder));
-    std::map<ServerInGroup, ServerFollower> servers;
+    std::map<importers::ServerInGroup, ServerFollower> servers;
     std::vector<std::size_t> lives(logs.servers.size());
-    for (const ServerEvent& e : logs.events) {
+    for (const importers::ServerEvent& e : logs.events) {
         // A missing event may have been a start, after which the least is known.
         if (e.follows_gap || (e.kind == LogKind::start && e.group == 0)) ++lives[e.server];
         servers.try_emplace({e.server, e.group}, logs, builder, groups[e.group])
@@ -527,7 +528,7 @@ ServerLogVerdict judge_server_logs(const ServerLogs& logs, raft::Gravity fail_on
     for (Agreement& group : groups) group.finish();
     ServerLogVerdict& verdict = builder.verdict();
     const auto logged = std::ranges::count_if(
-        logs.servers, [](const LoggedServer& each) { return each.file.has_value(); });
+        logs.servers, [](const importers::LoggedServer& each) { return each.file.has_value(); });
     if (logged < 2) verdict.comparisons[std::to_underlying(Check::election_safety)] = 0;
     const raft::EvidenceSet missing = missing_evidence(logs);
     for (std::size_t i = 0; i < raft::check_count; ++i) {
@@ -544,4 +545,4 @@ bool ServerLogVerdict::is_vacuous() const {
     return true;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

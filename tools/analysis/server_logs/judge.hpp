@@ -10,7 +10,7 @@
 #include "raft/invariants/safety/findings.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 // A check that was not done, and why.
 struct NotChecked {
@@ -33,7 +33,7 @@ struct ServerLogVerdict {
 
 // Judges only what is wrong in every possible order of the events of different servers. So it never
 // reports a violation that comes from clocks that differ.
-ServerLogVerdict judge_server_logs(const ServerLogs& logs,
+ServerLogVerdict judge_server_logs(const importers::ServerLogs& logs,
                                    raft::Gravity fail_on = raft::Gravity::advice);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

@@ -16,7 +16,7 @@
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 namespace {
 
@@ -421,4 +421,4 @@ Result<MergedTrace> merge_journals(const std::vector<JournalFile>& files, Time u
     return merged;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

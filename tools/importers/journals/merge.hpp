@@ -6,7 +6,7 @@
 
 #include "sim/trace/files/journal.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 struct JournalFile {
     std::string name;
@@ -24,4 +24,4 @@ struct MergedTrace {
 // error if a journal is missing, because the checkers would then see violations that aren't there.
 Result<MergedTrace> merge_journals(const std::vector<JournalFile>& files, Time until);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -11,7 +11,7 @@
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/importers/server_logs/log_file.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 namespace {
 
@@ -496,4 +496,4 @@ bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, Se
     return true;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -14,7 +14,7 @@
 #include "tools/importers/histories/parse_data.hpp"
 #include "tools/importers/server_logs/log_file.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 using linearizability::Datum;
 
@@ -474,4 +474,4 @@ std::optional<std::uint64_t> raft_number(const Datum* datum) {
     return number < raft::number_limit ? std::optional(number) : std::nullopt;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -13,7 +13,7 @@
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 // Returns true if the text contains `word` in any letter case, even within a longer word.
 inline bool has_word(std::string_view text, std::string_view word) {
@@ -116,4 +116,4 @@ const linearizability::FieldFinder::Field* misnamed_event(linearizability::Field
 // Returns a term or an index, which may be in quotes, or else nullopt.
 std::optional<std::uint64_t> raft_number(const linearizability::Datum* datum);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 namespace {
 
@@ -120,4 +120,4 @@ void ServerLogFile::finish() {
         doubt(*logs.first_line_without_group);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -11,7 +11,7 @@
 
 #include "tools/importers/server_logs/server_logs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 class ServerLogFile {
   public:
@@ -166,4 +166,4 @@ class EtcdTrace {
     std::map<ServerInGroup, State> states_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

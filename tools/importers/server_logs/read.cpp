@@ -11,7 +11,7 @@
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/importers/server_logs/log_file.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 namespace {
 
@@ -298,4 +298,4 @@ Result<void> add_server_log(std::string_view text, const std::string& name, Serv
     return {};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

@@ -16,7 +16,7 @@
 #include "sim/base/result.hpp"
 #include "tools/importers/histories/field_finder.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 // One line of a log. Fields that the line doesn't have are 0 or nullopt.
 struct ServerEvent {
@@ -139,4 +139,4 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
 Result<void> add_server_log(std::string_view text, const std::string& name, ServerLogs& logs,
                             const LogOptions& options = {});
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

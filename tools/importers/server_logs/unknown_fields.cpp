@@ -12,7 +12,7 @@
 #include "tools/importers/histories/times.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::importers {
 
 namespace {
 
@@ -288,4 +288,4 @@ std::vector<LogTag> tags_of(std::string_view line) {
     return tags;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::importers

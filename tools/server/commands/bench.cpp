@@ -20,7 +20,7 @@
 
 namespace whitewater::server {
 
-using tools::report_errors;
+using host::report_errors;
 using tools::text_of;
 
 namespace {
@@ -260,8 +260,8 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     std::vector<Diagnostic> errors;
     if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
     if (parsed.has("history"))
-        for (Diagnostic& error : tools::output_errors(
-                 {}, {{"--history", file_of(parsed, "history"), tools::FileKind::history}}))
+        for (Diagnostic& error : host::output_errors(
+                 {}, {{"--history", file_of(parsed, "history"), host::FileKind::history}}))
             errors.push_back(std::move(error));
     const auto reads = scenarios::read_ratio(text_of(parsed, "reads"));
     if (reads.value < Ratio{}) errors.push_back(about("--reads", "expected 0% to 100%"));
@@ -318,7 +318,7 @@ int bench_command(const Words& words) {
         };
     const LoadResult result = run_load(*settings);
     if (settings->progress) tools::print_err_bytes("\033[K");
-    if (!history_file.empty()) tools::write_file(history_file, history);
+    if (!history_file.empty()) host::write_file(history_file, history);
     (parsed.has("json") ? print_json : print_text)(result);
     if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);
     return result.latencies.count() > 0 ? 0 : exit_unavailable;

@@ -12,8 +12,8 @@
 namespace whitewater::server {
 
 namespace fs = std::filesystem;
+using host::report_errors;
 using tools::print_out;
-using tools::report_errors;
 
 namespace {
 
@@ -156,7 +156,7 @@ std::vector<Diagnostic> create(const fs::path& file, const Parsed& parsed) {
             "    metrics: 127.0.0.1:{3}\n    data: n{0}\n",
             i + 1, port + 10 * i, port + 10 * i + 1, port + 10 * i + 2);
     fs::create_directories(file.parent_path());
-    if (tools::write_file(file, text)) print_out("wrote {}\n", file.string());
+    if (host::write_file(file, text)) print_out("wrote {}\n", file.string());
     return {};
 }
 

@@ -7,8 +7,8 @@
 
 namespace whitewater::server {
 
+using Words;
 using tools::Parsed;
-using tools::Words;
 
 // Each takes the words after its name, and returns an exit code.
 int serve_command(const Words& words);

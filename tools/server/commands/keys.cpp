@@ -13,7 +13,7 @@
 namespace whitewater::server {
 
 namespace po = boost::program_options;
-using tools::report_errors;
+using host::report_errors;
 
 namespace {
 

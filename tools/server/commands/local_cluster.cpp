@@ -158,7 +158,7 @@ NodeSet LocalCluster::partition() const {
 }
 
 bool LocalCluster::set_partition(NodeSet side) const {
-    if (!tools::write_file(folder_ / "partition", side.is_empty() ? "" : names_of(side) + "\n"))
+    if (!host::write_file(folder_ / "partition", side.is_empty() ? "" : names_of(side) + "\n"))
         return false;
     signal(running(), SIGUSR1);
     return true;

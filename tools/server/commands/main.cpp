@@ -16,12 +16,12 @@ int dispatch(const Words& words) {
         {"serve", serve_command}, {"cluster", cluster_command},   {"put", key_put_command},
         {"get", key_get_command}, {"delete", key_delete_command}, {"bench", bench_command}};
     if (words.empty() || !commands.contains(words.front()))
-        return tools::report_errors(
+        return host::report_errors(
             {about("whitewater-server", "'whitewater --help' lists the commands")});
     try {
         return commands.at(words.front())(Words(words.begin() + 1, words.end()));
     } catch (const std::system_error& failure) {
-        return tools::report_errors({about("whitewater", failure.what())});
+        return host::report_errors({about("whitewater", failure.what())});
     } catch (const std::exception& failure) {
         tools::print_err("whitewater: internal error: {}\n", failure.what());
         return exit_code(scenarios::Verdict::internal_error);

@@ -11,7 +11,7 @@
 
 namespace whitewater::server {
 
-using tools::report_errors;
+using host::report_errors;
 using tools::text_of;
 
 namespace {

@@ -297,7 +297,7 @@ Result<Config> parse_config(const std::string& text, const std::string& file) {
 }
 
 Result<Config> load_config(const std::string& file) {
-    const Result<Bytes> bytes = tools::read_input(file);
+    const Result<Bytes> bytes = host::read_input(file);
     if (!bytes) return bytes.errors();
     return parse_config(std::string(as_text(*bytes)), file);
 }

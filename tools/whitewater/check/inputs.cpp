@@ -85,12 +85,12 @@ using linearizability::Log;
 using linearizability::NamedText;
 
 bool has_call(std::string_view text) {
-    return has_word(text, ":invoke") || has_word(text, "\"invoke\"") ||
-           has_word(text, "\"ClientId\"");
+    return importers::has_word(text, ":invoke") || importers::has_word(text, "\"invoke\"") ||
+           importers::has_word(text, "\"ClientId\"");
 }
 
 bool has_operation(std::string_view text) {
-    return has_word(text.substr(0, text.find('}')), "\"op\":");
+    return importers::has_word(text.substr(0, text.find('}')), "\"op\":");
 }
 
 // Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
@@ -114,7 +114,7 @@ bool is_unreadable_recording(std::string_view text, const std::string& file,
         return is_named_like_a_recording(file);
     std::string narrowed(text);  // as UTF-16 without its zeros
     std::erase(narrowed, '\0');
-    return is_server_log(narrowed, renamings) || has_call(narrowed);
+    return importers::is_server_log(narrowed, renamings) || has_call(narrowed);
 }
 
 // Returns true if a file in a named folder should be checked. A folder also holds settings,
@@ -129,7 +129,8 @@ bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
     if (trimmed(text).empty()) return false;
     if (has_extension(file, ".csv") || has_extension(file, ".tsv")) return true;  // with any header
     if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
-        is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
+        importers::is_server_log(text, renamings) ||
+        linearizability::is_csv_history(text, renamings))
         return true;
     return ((has_call(text) || has_operation(text)) && is_named_like_a_recording(file)) ||
            linearizability::read_logs({{text, file}}, std::nullopt, renamings);
@@ -139,7 +140,7 @@ bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
 bool only_resembles_history(std::string_view text) {
     const std::optional<Format> format = linearizability::detect_format(text);
     return (format == Format::etcd || format == Format::jepsen_edn) && !has_call(text) &&
-           !has_word(text, ":ok") && !has_word(text, "{:");
+           !importers::has_word(text, ":ok") && !importers::has_word(text, "{:");
 }
 
 // Returns what an unreadable text seems to be, judging by its first line, and what the user can do.
@@ -226,13 +227,14 @@ bool seem_of_one_run(const std::vector<TraceOrHistory>& recordings) {
     return std::ranges::adjacent_find(spans, overlap) != spans.end();
 }
 
-bool has_violation(const ServerLogs& logs) {
-    return !judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
+bool has_violation(const importers::ServerLogs& logs) {
+    return !analysis::judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
 }
 
 class InputsReader {
   public:
-    InputsReader(std::optional<Format> format, HistoryGrouping histories, const LogOptions& options)
+    InputsReader(std::optional<Format> format, HistoryGrouping histories,
+                 const importers::LogOptions& options)
         : format_(format), histories_(histories), options_(options) {}
 
     // Reads a file, standard input ("-"), or a folder. In a folder, it skips the files that are no
@@ -240,15 +242,15 @@ class InputsReader {
     void add(const std::string& name) {
         std::error_code ignored_error;
         if (name == "-" || !std::filesystem::is_directory(name, ignored_error)) {
-            if (Result<Bytes> bytes = read_input(name); is_ok_else_report(bytes))
+            if (Result<Bytes> bytes = host::read_input(name); is_ok_else_report(bytes))
                 take(std::move(*bytes), name);
             return;
         }
-        const Result<std::vector<std::string>> files = files_in_folder(name);
+        const Result<std::vector<std::string>> files = host::files_in_folder(name);
         if (!is_ok_else_report(files)) return;
         const std::size_t count_before = inputs_.files.size() + inputs_.errors.size();
         for (const std::string& file : files.value()) {
-            Result<Bytes> bytes = read_input(file);
+            Result<Bytes> bytes = host::read_input(file);
             if (!should_check_file(file, bytes, options_.renamings))
                 inputs_.skipped.push_back(file);
             else if (is_ok_else_report(bytes))
@@ -276,13 +278,13 @@ class InputsReader {
     // n1 and n2 both lead term 3 with shard=1, the violation stays, so "shard" is no longer a risk
     // of a false alarm. If no risk is left, the first of these readings replaces the original one.
     void try_groups() {
-        std::vector<IgnoredInLogs>& risks = inputs_.logs.false_alarm_risks;
+        std::vector<importers::IgnoredInLogs>& risks = inputs_.logs.false_alarm_risks;
         // Risks only matter for a violation, and each reading takes as long as the first.
         if (risks.size() > 1 && !has_violation(inputs_.logs)) return;
-        std::optional<ServerLogs> first_reading;
-        std::vector<IgnoredInLogs> remaining;
-        for (const IgnoredInLogs& risk : risks) {
-            std::optional<ServerLogs> reading;
+        std::optional<importers::ServerLogs> first_reading;
+        std::vector<importers::IgnoredInLogs> remaining;
+        for (const importers::IgnoredInLogs& risk : risks) {
+            std::optional<importers::ServerLogs> reading;
             if (risk.may_name_group) reading = reading_with_violation(risk.name);
             if (!reading)
                 remaining.push_back(risk);
@@ -294,15 +296,15 @@ class InputsReader {
     }
 
     // Returns the logs with `field` as the Raft group, if they then have a certain violation.
-    std::optional<ServerLogs> reading_with_violation(const std::string& field) const {
-        LogOptions options = options_;
+    std::optional<importers::ServerLogs> reading_with_violation(const std::string& field) const {
+        importers::LogOptions options = options_;
         options.renamings.emplace_back("group", field);
-        ServerLogs apart;
+        importers::ServerLogs apart;
         for (const NamedText& log : logs_)
-            if (!add_server_log(log.text, log.file, apart, options)) return std::nullopt;
+            if (!importers::add_server_log(log.text, log.file, apart, options)) return std::nullopt;
         // The other fields that may name a group get their own turn.
         std::erase_if(apart.false_alarm_risks,
-                      [](const IgnoredInLogs& risk) { return risk.may_name_group; });
+                      [](const importers::IgnoredInLogs& risk) { return risk.may_name_group; });
         if (!apart.false_alarm_risks.empty() || !apart.doubts.empty()) return std::nullopt;
         if (!has_violation(apart)) return std::nullopt;
         return apart;
@@ -321,7 +323,7 @@ class InputsReader {
                 inputs_.recordings.push_back({file, std::move(*history)});
                 continue;
             }
-            std::ignore = add_server_log("", file, inputs_.logs, options_);
+            std::ignore = importers::add_server_log("", file, inputs_.logs, options_);
             logs_.push_back({"", file});
         }
     }
@@ -337,7 +339,7 @@ class InputsReader {
     // those of an etcd report, are only collected here, and finish() reads them.
     void take(Bytes bytes, const std::string& file) {
         inputs_.files.push_back(file);
-        if (is_binary_data(bytes))
+        if (host::is_binary_data(bytes))
             return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         if (!format_ && trimmed(as_text(bytes)).empty()) {
             if (has_extension(file, ".trace")) return take_trace({}, file);
@@ -349,8 +351,9 @@ class InputsReader {
         if (!format_ && is_history_without_operations(as_text(bytes), options_.renamings))
             return inputs_.errors.push_back(about(file, "the file contains no operations"));
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
-        if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
-            if (const auto added = add_server_log(as_text(bytes), file, inputs_.logs, options_);
+        if (!format_ && importers::is_server_log(as_text(bytes), options_.renamings)) {
+            if (const auto added =
+                    importers::add_server_log(as_text(bytes), file, inputs_.logs, options_);
                 !added)
                 inputs_.errors.append_range(added.errors());
             // Keep the text, because try_groups() may read the log again.
@@ -396,7 +399,7 @@ class InputsReader {
 
     const std::optional<Format> format_;
     const HistoryGrouping histories_;
-    const LogOptions& options_;
+    const importers::LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> files_by_history_;  // those read together
     std::vector<NamedText> logs_;                                     // of servers
     std::vector<NamedText> all_histories_;
@@ -407,7 +410,7 @@ class InputsReader {
 }  // namespace
 
 Inputs read_inputs(const std::vector<std::string>& names, std::optional<Format> format,
-                   HistoryGrouping histories, const LogOptions& options) {
+                   HistoryGrouping histories, const importers::LogOptions& options) {
     InputsReader reader(format, histories, options);
     for (const std::string& name : names) reader.add(name);
     return reader.finish();

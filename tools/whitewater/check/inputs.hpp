@@ -23,7 +23,7 @@ struct TraceOrHistory {
 struct Inputs {
     std::deque<Bytes> texts;                 // the files' contents, into which the histories point
     std::vector<TraceOrHistory> recordings;  // each gets its own verdict
-    ServerLogs logs;                         // of one cluster
+    importers::ServerLogs logs;              // of one cluster
     std::vector<std::string> files;          // all that were read
     std::vector<std::string> skipped;        // files in folders that are no trace, history, or log
     std::vector<Diagnostic> errors;
@@ -36,6 +36,6 @@ enum class HistoryGrouping : std::uint8_t { apart, together };
 // it. The files of one etcd report always form one history, even with HistoryGrouping::apart.
 Inputs read_inputs(const std::vector<std::string>& names,
                    std::optional<linearizability::Format> format, HistoryGrouping histories,
-                   const LogOptions& options);
+                   const importers::LogOptions& options);
 
 }  // namespace whitewater::tools

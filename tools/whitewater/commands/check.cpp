@@ -28,8 +28,8 @@ namespace {
 
 po::options_description check_options() {
     po::options_description options("options");
-    const std::string model =
-        fmt::format("check a history against this model: {} (default: autodetect)", model_names());
+    const std::string model = fmt::format(
+        "check a history against this model: {} (default: autodetect)", analysis::model_names());
     auto add = options.add_options();
     add("explain", "explain step by step how a violation in a trace happened");
     add("model", text_value("MODEL"), model.c_str());
@@ -104,7 +104,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
             const std::string ours = in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.contains(' ' + ours + ' ') ||
                                   linearizability::is_known_operation(ours) ||
-                                  server_event_named(ours);
+                                  importers::server_event_named(ours);
             const bool has_yours = pair.size() > ours.size() + 1;  // some text follows the '='
             if (!is_known || !has_yours)
                 return about("--field",
@@ -120,10 +120,10 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 // Returns an error if --html or --order is given with several inputs, or names a file that must not
 // be replaced.
 std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& inputs) {
-    const std::vector<OutputFile> outputs = outputs_given(parsed, {"html", "order"});
+    const std::vector<host::OutputFile> outputs = host::outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && inputs.recordings.size() + (inputs.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
-    const std::vector<Diagnostic> clashes = output_errors(inputs.files, outputs);
+    const std::vector<Diagnostic> clashes = host::output_errors(inputs.files, outputs);
     return clashes.empty() ? std::nullopt : std::optional(clashes.front());
 }
 
@@ -168,32 +168,34 @@ int check_command(const std::vector<std::string>& words) {
         "tools/docs/histories.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+        return host::report_errors(lacking);
     CheckHistoryOptions options;
-    if (const auto done = read_options(parsed, options); !done) return report_errors(done.errors());
+    if (const auto done = read_options(parsed, options); !done)
+        return host::report_errors(done.errors());
     options.command = "whitewater check";
     for (const std::string& word : words) options.command += " " + shell_word(word);
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     const scenarios::ExplainMode explain = parsed.has("explain")
                                                ? scenarios::ExplainMode::with_explanation
                                                : scenarios::ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
-    if (!renamings) return report_errors(renamings.errors());
+    if (!renamings) return host::report_errors(renamings.errors());
     for (const auto& [ours, theirs] : *renamings)
         if (linearizability::is_known_operation(ours) &&
             std::ranges::contains(options.ignore, theirs))
-            return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
+            return host::report_errors(
+                {about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
     Inputs inputs = read_inputs(parsed.files, options.format,
                                 is_together ? HistoryGrouping::together : HistoryGrouping::apart,
                                 {options.ignore, *renamings});
-    if (!inputs.errors.empty()) return report_errors(inputs.errors);
-    if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
+    if (!inputs.errors.empty()) return host::report_errors(inputs.errors);
+    if (const auto problem = output_error(parsed, inputs)) return host::report_errors({*problem});
     if (const auto problem = history_option_error(inputs, options))
-        return report_errors({*problem});
+        return host::report_errors({*problem});
     if (!inputs.skipped.empty())
         print_err(
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",
@@ -204,7 +206,7 @@ int check_command(const std::vector<std::string>& words) {
     options.fails_together = inputs.joined && !history_passes(*inputs.joined, options);
     scenarios::WorstFinding worst;
     for (TraceOrHistory& input : inputs.recordings) {
-        if (is_interrupted()) {  // by a closed pipe
+        if (host::is_interrupted()) {  // by a closed pipe
             worst.note(scenarios::Verdict::interrupted);
             break;
         }

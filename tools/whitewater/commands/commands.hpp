@@ -1,7 +1,7 @@
 // The subcommands. Each takes the command-line words after its name and returns an exit code.
 #pragma once
 
-#include "scenarios/host/text_lines.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

@@ -20,7 +20,7 @@ constexpr int differ_code = 1;
 
 int diff_command(const Words& words) {
     po::options_description descriptions("options");
-    add_limit_option(descriptions, DiffOptions().most,
+    add_limit_option(descriptions, analysis::DiffOptions().most,
                      "print at most this many differences per list");
     add_width_option(descriptions);
     descriptions.add_options()("quiet,q",
@@ -35,29 +35,29 @@ int diff_command(const Words& words) {
                     "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
     if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+        return host::report_errors(lacking);
     if (parsed.files.size() != 2) {
         print_err("whitewater: diff needs two traces, not {}\n{}\n", parsed.files.size(),
                   help.usage);
         return exit_code(scenarios::Verdict::usage);
     }
-    DiffOptions options;
+    analysis::DiffOptions options;
     std::vector<Diagnostic> errors;
     options.most = limit_of(parsed, errors);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return report_errors(errors);
-    const Result<sim::Trace> a = load_trace(parsed.files[0]);
-    const Result<sim::Trace> b = load_trace(parsed.files[1]);
-    if (!a) report_errors(a.errors());
-    if (!b) return report_errors(b.errors());
+    if (!errors.empty()) return host::report_errors(errors);
+    const Result<sim::Trace> a = host::load_trace(parsed.files[0]);
+    const Result<sim::Trace> b = host::load_trace(parsed.files[1]);
+    if (!a) host::report_errors(a.errors());
+    if (!b) return host::report_errors(b.errors());
     if (!a) return exit_code(scenarios::Verdict::usage);
-    const Comparison comparison = compare(*a, *b);
+    const analysis::Comparison comparison = analysis::compare(*a, *b);
     const int code = comparison.differences.empty() ? 0 : differ_code;
     if (parsed.has("quiet")) return code;
-    if (options.width == 0) options.wrap = terminal_width();
+    if (options.width == 0) options.wrap = host::terminal_width();
     options.name_a = parsed.files[0];
     options.name_b = parsed.files[1];
-    print_lines(format_comparison(*a, *b, comparison, options));
+    print_lines(analysis::format_comparison(*a, *b, comparison, options));
     return code;
 }
 

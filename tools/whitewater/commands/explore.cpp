@@ -39,12 +39,13 @@ po::options_description explore_options() {
     add("print", "print the first run's scenario and exit");
     add_digest_options(options);
     add_project_options(options);
-    add_simulation_options(options);
+    campaign::add_simulation_options(options);
     return options;
 }
 
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
-std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
+std::vector<Diagnostic> read_options(const Parsed& parsed, campaign::ExploreOptions& options,
+                                     campaign::Plan& plan) {
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
     options.shrinks = !parsed.has("no-shrink");
     options.has_coverage = parsed.has("coverage");
@@ -52,14 +53,14 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     plan.is_swarm = parsed.has("swarm");
     plan.has_planned_failure = parsed.has("planned-failure");
     plan.ends_at_failure = parsed.has("fail-fast");
-    plan.seeds = seeds_given(parsed.options, errors);
+    plan.seeds = campaign::seeds_given(parsed.options, errors);
     if (parsed.has("for")) {
-        const Result<Duration> time = parse_real_time(text_of(parsed, "for"));
+        const Result<Duration> time = campaign::parse_real_time(text_of(parsed, "for"));
         if (time) plan.lasting = *time;
         if (!time) errors.push_back(time.errors().front());
     }
     if (parsed.has("shard")) {
-        const Result<Shard> shard = parse_shard(text_of(parsed, "shard"));
+        const Result<campaign::Shard> shard = campaign::parse_shard(text_of(parsed, "shard"));
         if (shard) plan.shard = *shard;
         if (!shard) errors.push_back(shard.errors().front());
     }
@@ -74,37 +75,39 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
 // Returns the mistakes in the names of the JUnit and Markdown files, which must not replace
 // `inputs` or a scenario.
 std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
-    const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
+    const std::vector<host::OutputFile> outputs =
+        host::outputs_given(parsed, {"junit", "markdown"});
     if (outputs.empty()) return {};
-    const Words files = paths_of(find_scenarios(parsed.files).value());
+    const Words files = host::paths_of(host::find_scenarios(parsed.files).value());
     inputs.append_range(files);
-    return output_errors(inputs, outputs);
+    return host::output_errors(inputs, outputs);
 }
 
 // Reads the scenarios and the Raft to test. Returns the exit code if there is nothing to run.
-std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
-    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
-    if (!files) return report_errors(files.errors());
-    Result<std::vector<Scenario>> loaded = load_scenarios(*files, options.setup);
-    if (!loaded) return report_errors(loaded.errors());
+std::optional<int> read_scenarios(const Parsed& parsed, campaign::ExploreOptions& options,
+                                  campaign::Plan& plan) {
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
+    if (!files) return host::report_errors(files.errors());
+    Result<std::vector<Scenario>> loaded = host::load_scenarios(*files, options.setup);
+    if (!loaded) return host::report_errors(loaded.errors());
     if (const auto code = choose_raft(parsed, options, *loaded)) return code;
     note_sources(parsed, options);
-    plan = plan_of(options, *loaded, plan);
+    plan = campaign::plan_of(options, *loaded, plan);
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
-            return report_errors(errors);
-        return report_nothing_applicable(options);
+            return host::report_errors(errors);
+        return campaign::report_nothing_applicable(options);
     }
     if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
     return std::nullopt;
 }
 
 // Returns the mistakes if the requested campaign doesn't fit the one that the folder already holds.
-std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
+std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, campaign::Plan& plan) {
     if (parsed.has("resume")) {
-        const CampaignFolder folder(text_of(parsed, "resume"));
+        const campaign::CampaignFolder folder(text_of(parsed, "resume"));
         if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
-    } else if (parsed.has("out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
+    } else if (parsed.has("out") && campaign::CampaignFolder(text_of(parsed, "out")).has_plan()) {
         return {about(
             text_of(parsed, "out"),
             "this folder already has a search; continue it with --resume, or name another folder")};
@@ -118,14 +121,15 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
 void resume_coverage(Parsed& parsed) {
     if (!parsed.has("resume")) return;
     std::error_code none;
-    if (std::filesystem::exists(CampaignFolder(text_of(parsed, "resume")).counters_folder(), none))
+    if (std::filesystem::exists(
+            campaign::CampaignFolder(text_of(parsed, "resume")).counters_folder(), none))
         parsed.options.try_emplace("coverage");
 }
 
 std::string folder_for(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
         if (parsed.has(option)) return text_of(parsed, option);
-    return CampaignFolder::create_numbered();
+    return campaign::CampaignFolder::create_numbered();
 }
 
 }  // namespace
@@ -140,34 +144,34 @@ int explore_command(const Words& words) {
             "the search, unless it matches a listed bug of an unchanged library. With "
             "--swarm, the scenarios are generated at random, so no FILE is needed. Inside a "
             "project, it builds and tests the project's Raft.\n" +
-            std::string(about_names),
+            std::string(host::about_names),
         .needs_file = false};
     if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;
 
     resume_coverage(parsed);
-    ExploreOptions options;
-    Plan plan;
+    campaign::ExploreOptions options;
+    campaign::Plan plan;
     if (const auto errors = read_options(parsed, options, plan); !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
     if (const auto code = read_scenarios(parsed, options, plan)) return *code;
     if (const auto errors = fit_to_folder(parsed, plan); !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
     if (plan.seeds && plan.seeds->last - plan.seeds->first < plan.shard.count - 1)
-        return report_errors({about("--shard", "there are more shards than seeds")});
-    static_cast<VerdictOptions&>(options) = plan.options;
-    Result<Runs> runs = Runs::of(plan, options);
-    if (!runs) return report_errors(runs.errors());
+        return host::report_errors({about("--shard", "there are more shards than seeds")});
+    static_cast<campaign::VerdictOptions&>(options) = plan.options;
+    Result<campaign::Runs> runs = campaign::Runs::of(plan, options);
+    if (!runs) return host::report_errors(runs.errors());
     runs->counts_situations = options.has_coverage;
     if (parsed.has("print")) {
         print_lines(print(runs->scenario({plan.at(0).seed, 0})));
         return 0;
     }
-    catch_interrupts();
-    CampaignFolder folder(folder_for(parsed));
+    host::catch_interrupts();
+    campaign::CampaignFolder folder(folder_for(parsed));
     if (const auto code = folder.lock()) return *code;
     if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
-        return report_errors(errors);
-    return run_search(plan, *runs, folder, options);
+        return host::report_errors(errors);
+    return campaign::run_search(plan, *runs, folder, options);
 }
 
 }  // namespace whitewater::tools

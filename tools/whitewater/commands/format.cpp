@@ -18,7 +18,7 @@ namespace {
 Result<std::string> formatted(const std::string& text, const std::string& name) {
     const Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, name);
     if (!parsed) return parsed.errors();
-    for (const Diagnostic& warning : warnings_about(*parsed)) print_diagnostic(warning);
+    for (const Diagnostic& warning : warnings_about(*parsed)) host::print_diagnostic(warning);
     std::string canonical = scenarios::print(*parsed);
     // The canonical form can be longer, for example because of "at 9.000s".
     if (canonical != text && !scenarios::parse(canonical, name))
@@ -37,15 +37,15 @@ int format_command(const Words& words) {
     Parsed parsed;
     const Help help{"usage: whitewater format [OPTION]... FILE...",
                     "Prints scenario files in canonical form. Comments are preserved.\n" +
-                        std::string(about_names)};
+                        std::string(host::about_names)};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
 
-    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
-    if (!files) return report_errors(files.errors());
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
+    if (!files) return host::report_errors(files.errors());
     std::vector<Diagnostic> errors;
     bool all_canonical = true;
-    for (const ScenarioFile& file : *files) {
-        const Result<std::string> text = read_scenario_text(file);
+    for (const host::ScenarioFile& file : *files) {
+        const Result<std::string> text = host::read_scenario_text(file);
         const Result<std::string> result = text ? formatted(*text, file.name) : text;
         if (!result) {
             errors.append_range(result.errors());
@@ -58,10 +58,10 @@ int format_command(const Words& words) {
         } else if (!parsed.has("in-place")) {
             print_lines(*result);
         } else if (!is_unchanged) {
-            write_file(file.path, *result);
+            host::write_file(file.path, *result);
         }
     }
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     const bool is_check = parsed.has("check");
     return is_check && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
 }

@@ -38,12 +38,12 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
 // next.
 std::vector<Diagnostic> keep_each(const Parsed& parsed) {
     for (const std::string& folder : parsed.files) {
-        const Result<scenarios::Project> project = project_here();
+        const Result<scenarios::Project> project = campaign::project_here();
         if (!project) return project.errors();
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
                                   text_of(parsed, "link"), !parsed.has("no-shrink")};
         if (auto errors = keep_failure(*project, request); !errors.empty()) return errors;
-        if (is_interrupted()) break;
+        if (host::is_interrupted()) break;
     }
     return {};
 }
@@ -70,23 +70,23 @@ int keep_command(const std::vector<std::string>& words) {
                     "writes those to bug.txt in the new folder.\n"};
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
+    if (const auto mistake = mistake_in_keep(parsed)) return host::report_errors({*mistake});
     for (std::string& folder : parsed.files) {
         // Also accept the path of a failure's report, because that is what `test` prints.
         const std::filesystem::path path = folder;
-        if (path.filename() == failure_files::report)
+        if (path.filename() == scenarios::failure_files::report)
             folder = path.has_parent_path() ? path.parent_path() : ".";
         if (const auto example = scenarios::read_example(folder); !example)
-            return report_errors(example.errors());
+            return host::report_errors(example.errors());
     }
-    const Result<scenarios::Project> project = project_here();
-    if (!project) return report_errors(project.errors());
+    const Result<scenarios::Project> project = campaign::project_here();
+    if (!project) return host::report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
-    const ProjectLock lock(*project);
+    const campaign::ProjectLock lock(*project);
     const std::vector<Diagnostic> errors = keep_each(parsed);
-    if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    return errors.empty() ? 0 : report_errors(errors);
+    if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
+    return errors.empty() ? 0 : host::report_errors(errors);
 }
 
 }  // namespace whitewater::tools

@@ -31,7 +31,7 @@ report of each failure. With --from, it looks for the project from that folder, 
 
 // Prints the report of each cause that the search has found, without its Mermaid diagram.
 void print_reports(const std::string& results) {
-    const Result<std::vector<std::string>> folders = entries_of(results + "/failures");
+    const Result<std::vector<std::string>> folders = host::entries_of(results + "/failures");
     for (const std::string& path : folders ? *folders : std::vector<std::string>()) {
         const scenarios::FailureFolder folder(path);
         if (!folder.has(scenarios::cause_file)) continue;
@@ -85,23 +85,23 @@ int search_for_kit(std::vector<std::string> words) {
 // Builds the project's adapter for a test in C++, and says how to open it from any directory.
 int print_adapter(const std::filesystem::path& file) {
     if (const auto project = scenarios::read_project(file); !project)
-        return report_errors(project.errors());
+        return host::report_errors(project.errors());
     const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
     current_path(folder);
-    SimulationOptions options;
+    campaign::SimulationOptions options;
     const auto errors = open_raft_of(scenarios::read_project(file.filename()).value(), {}, options);
-    if (!errors.empty()) return report_errors(errors);
-    if (options.guest == nullptr) return report_errors({about(file, "it names no Raft")});
-    const Guest& guest = *options.guest;
-    Json adapter;
+    if (!errors.empty()) return host::report_errors(errors);
+    if (options.guest == nullptr) return host::report_errors({about(file, "it names no Raft")});
+    const rafts::Guest& guest = *options.guest;
+    scenarios::Json adapter;
     if (!guest.is_program())
-        adapter["file"] =
-            guest.built() ? guest.built()->file : Guest::copy_of(folder / guest.source().file);
+        adapter["file"] = guest.built() ? guest.built()->file
+                                        : rafts::Guest::copy_of(folder / guest.source().file);
     else if (guest.built())
         adapter["command"] = shell_word(guest.built()->file);
     else
         adapter["command"] = fmt::format("cd {} && {}", shell_word(folder), guest.source().command);
-    print_lines(json_line(adapter));
+    print_lines(scenarios::json_line(adapter));
     return 0;
 }
 
@@ -112,8 +112,8 @@ int kit_command(const std::vector<std::string>& words) {
         return search_for_kit({words.begin() + 1, words.end()});
     if (words.size() == 2 && words[0] == "adapter") return print_adapter(words[1]);
     if (words.size() == 2 && words[0] == "field") {
-        const Result<std::vector<std::string>> texts = field_of_manifest(words[1]);
-        if (!texts) return report_errors(texts.errors());
+        const Result<std::vector<std::string>> texts = rafts::field_of_manifest(words[1]);
+        if (!texts) return host::report_errors(texts.errors());
         for (const std::string& text : *texts) print_lines(text + "\n");
         return 0;
     }

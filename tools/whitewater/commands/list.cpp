@@ -17,24 +17,24 @@ namespace {
 // Returns the first sentence of the comment that the scenario starts with.
 std::string first_sentence(const scenarios::Scenario& scenario) {
     const std::string text = fmt::format("{}", fmt::join(scenario.source.lines, "\n"));
-    std::string comment = field_of_comment(text, "Bug");
+    std::string comment = host::field_of_comment(text, "Bug");
     if (!comment.empty()) return comment + ".";
     std::string_view rest = text;
-    comment = take_comment(rest);
+    comment = host::take_comment(rest);
     const std::size_t end = comment.find(". ");
     return end == std::string::npos ? comment : comment.substr(0, end + 1);
 }
 
 int list_rafts(const Parsed& parsed) {
-    if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
-    const Result<std::vector<std::string>> names = shipped_libraries();
-    if (!names) return report_errors(names.errors());
+    if (!parsed.files.empty()) return host::report_errors({about("--rafts", "takes no FILE")});
+    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
+    if (!names) return host::report_errors(names.errors());
     for (const std::string& name : *names) {
-        const Result<LibraryManifest> found = manifest_of(name);
-        if (!found) return report_errors(found.errors());
-        const LibraryManifest& manifest = *found;
+        const Result<rafts::LibraryManifest> found = rafts::manifest_of(name);
+        if (!found) return host::report_errors(found.errors());
+        const rafts::LibraryManifest& manifest = *found;
         print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
-                  manifest.folder.string(), tried_versions(manifest));
+                  manifest.folder.string(), rafts::tried_versions(manifest));
     }
     return 0;
 }
@@ -46,7 +46,7 @@ int list_command(const std::vector<std::string>& words) {
     const Help help{"usage: whitewater list [--rafts | FILE...]",
                     "Lists scenarios, one per line. The default is @all. Use @recipes for short "
                     "examples to copy, or @upstream for bugs found in Raft libraries.\n" +
-                        std::string(about_names),
+                        std::string(host::about_names),
                     /*needs_file=*/false};
     po::options_description options("options");
     options.add_options()(
@@ -56,11 +56,11 @@ int list_command(const std::vector<std::string>& words) {
     const bool lists_all = parsed.files.empty();
     if (lists_all) parsed.files = {"@all"};
 
-    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
-    if (!files) return report_errors(files.errors());
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
+    if (!files) return host::report_errors(files.errors());
     std::vector<Diagnostic> errors;
-    for (const ScenarioFile& file : *files) {
-        const Result<scenarios::Scenario> scenario = load_scenario(file);
+    for (const host::ScenarioFile& file : *files) {
+        const Result<scenarios::Scenario> scenario = host::load_scenario(file);
         if (!scenario) {
             errors.append_range(scenario.errors());
             continue;
@@ -68,9 +68,9 @@ int list_command(const std::vector<std::string>& words) {
         print_out("{:<42}  {}\n", file.name, first_sentence(*scenario));
     }
     // A script may run every name that it reads here, so only people are told of the others.
-    if (lists_all && terminal_width() != 0)
+    if (lists_all && host::terminal_width() != 0)
         print_out("\nFor short scenarios to copy, run 'whitewater list @recipes'.\n");
-    return errors.empty() ? 0 : report_errors(errors);
+    return errors.empty() ? 0 : host::report_errors(errors);
 }
 
 }  // namespace whitewater::tools

@@ -35,13 +35,13 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     };
     // A folder with results but no description of its campaign is a damaged shard. That must cause
     // an error.
-    if (const CampaignFolder folder(path); folder.has_plan() || folder.has_results())
+    if (const campaign::CampaignFolder folder(path); folder.has_plan() || folder.has_results())
         return found.folders.push_back(path);
     std::error_code unknown;
     if (!std::filesystem::is_directory(path, unknown))
         return skip(unknown ? unknown.message() : "it is not a folder");
-    if (is_system_junk(path)) return skip("the system made it");
-    const Result<std::vector<std::string>> entries = entries_of(path);
+    if (host::is_system_junk(path)) return skip("the system made it");
+    const Result<std::vector<std::string>> entries = host::entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
     if (depth == max_shard_depth) return;
     // Collect these apart, so that a folder without any shard is reported once, and not file by
@@ -76,15 +76,17 @@ Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths
     return found.folders;
 }
 
-OutputFile page_of_merge(const Parsed& parsed) {
-    if (parsed.has("html")) return {"--html", text_of(parsed, "html"), FileKind::campaign_page};
-    return {"--html", "whitewater-out/index.html", FileKind::campaign_page, NameSource::derived};
+host::OutputFile page_of_merge(const Parsed& parsed) {
+    if (parsed.has("html"))
+        return {"--html", text_of(parsed, "html"), host::FileKind::campaign_page};
+    return {"--html", "whitewater-out/index.html", host::FileKind::campaign_page,
+            host::NameSource::derived};
 }
 
 // Shards that refuse to resume after a commit leave the results of the previous one. The Raft of a
 // project's search ends with the hash of its sources, such as "-5f0c21ab".
-bool is_out_of_date(const Plan& plan) {
-    const Result<scenarios::Project> project = project_here();
+bool is_out_of_date(const campaign::Plan& plan) {
+    const Result<scenarios::Project> project = campaign::project_here();
     if (!project) return false;
     const std::string sources = hash_of_tracked_files(project->path_of("."));
     const bool has_sources = plan.raft.rfind('-') + sources.size() == plan.raft.size();
@@ -94,41 +96,43 @@ bool is_out_of_date(const Plan& plan) {
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
-    const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
-    if (!first) return report_errors(first.errors());
+    const Result<campaign::Plan> first = campaign::CampaignFolder(folders.front()).read_plan();
+    if (!first) return host::report_errors(first.errors());
     if (is_out_of_date(*first))
-        return report_errors({about(folders.front(),
-                                    "this search tested other sources than the project has; repeat "
-                                    "it, or merge outside the project")});
+        return host::report_errors(
+            {about(folders.front(),
+                   "this search tested other sources than the project has; repeat "
+                   "it, or merge outside the project")});
     // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
-    const SearchSource source(*first, current_shard, nullptr);
-    Pipeline pipeline(
-        *first, source,
-        {.saving = {.has_fixed_folder_names = true}, .page = PageFile(page_of_merge(parsed).name)});
-    Summary& summary = pipeline.summary();
-    summary.expect_bugs(bugs_of_unchanged_release(*first));
+    const campaign::SearchSource source(*first, current_shard, nullptr);
+    campaign::Pipeline pipeline(*first, source,
+                                {.saving = {.has_fixed_folder_names = true},
+                                 .page = campaign::PageFile(page_of_merge(parsed).name)});
+    campaign::Summary& summary = pipeline.summary();
+    summary.expect_bugs(campaign::bugs_of_unchanged_release(*first));
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
-    SituationGrowth situations;
-    const auto count_run = [&](RunRecord record) {
+    campaign::SituationGrowth situations;
+    const auto count_run = [&](campaign::RunRecord record) {
         situations.add_run(record.run, record.situations);
         pipeline.count(record);
     };
     for (const std::string& path : folders) {
-        CampaignFolder folder(path);
-        const Result<Plan> read = folder.read_plan();
-        if (!read) return report_errors(read.errors());
-        const Plan& plan = *read;
-        if (const std::string other = difference(*first, plan); !other.empty())
-            return report_errors({about(path, "unlike the first one, this search has " + other)});
+        campaign::CampaignFolder folder(path);
+        const Result<campaign::Plan> read = folder.read_plan();
+        if (!read) return host::report_errors(read.errors());
+        const campaign::Plan& plan = *read;
+        if (const std::string other = campaign::difference(*first, plan); !other.empty())
+            return host::report_errors(
+                {about(path, "unlike the first one, this search has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
-            return report_errors({about(path, "this is the same shard as " + same->second)});
+            return host::report_errors({about(path, "this is the same shard as " + same->second)});
         if (const auto errors = summary.add_times_of(folder); !errors.empty())
-            return report_errors(errors);
+            return host::report_errors(errors);
         current_shard = path;
-        const Result<ShardProgress> progress = folder.read_results(plan, count_run);
-        if (!progress) return report_errors(progress.errors());
+        const Result<campaign::ShardProgress> progress = folder.read_results(plan, count_run);
+        if (!progress) return host::report_errors(progress.errors());
         if (!progress->is_complete(plan))
             summary.note_early_end(Verdict::undecided,
                                    "the shard in " + path + " is unfinished; resume it");
@@ -141,7 +145,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
         summary.note_early_end(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                                fmt::join(missing, ", "), count));
     const auto has_time_to_shrink = [] { return false; };
-    Digest digest = pipeline.summarize(has_time_to_shrink);
+    campaign::Digest digest = pipeline.summarize(has_time_to_shrink);
     if (!situations.is_empty()) digest.notes.push_back(situations.text());
     return pipeline.finish(digest, digest_options_in(parsed));
 }
@@ -162,14 +166,15 @@ int merge_command(const std::vector<std::string>& words) {
                     "DIR is a shard's folder, or contains such folders up to four levels deep. The "
                     "search fails if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
+    std::vector<host::OutputFile> outputs = host::outputs_given(parsed, {"junit", "markdown"});
     outputs.push_back(page_of_merge(parsed));
     const Result<std::vector<std::string>> shards = shards_in(parsed.files);
-    if (!shards) return report_errors(shards.errors());
+    if (!shards) return host::report_errors(shards.errors());
     for (const std::string& path : *shards)
-        if (const auto errors = output_errors(CampaignFolder(path).own_files(), outputs);
+        if (const auto errors =
+                host::output_errors(campaign::CampaignFolder(path).own_files(), outputs);
             !errors.empty())
-            return report_errors(errors);
+            return host::report_errors(errors);
     return merge_shards(*shards, parsed);
 }
 

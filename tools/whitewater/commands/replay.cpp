@@ -41,29 +41,30 @@ po::options_description replay_options() {
         "does");
     add_verbose_option(options);
     add_project_options(options);
-    add_simulation_options(options);
+    campaign::add_simulation_options(options);
     return options;
 }
 
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
-Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
+Result<FailureFile> random_run(const Parsed& parsed, campaign::Seeds seed,
+                               campaign::SimulationOptions& options) {
     if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
-    if (auto errors = add_old_version(options); !errors.empty()) return errors;
+    if (auto errors = campaign::add_old_version(options); !errors.empty()) return errors;
     for (const std::string& setting : options.setup)
         if (options.guest != nullptr && setting.starts_with("mutation"))
             return about("--set", "bugs can be planted only in Whitewater's own Raft");
-    Plan plan;
+    campaign::Plan plan;
     plan.is_swarm = true;
-    plan.scenarios = {{random_scenario_name, ""}};
-    const Result<Runs> runs = Runs::of(plan, options);
+    plan.scenarios = {{campaign::random_scenario_name, ""}};
+    const Result<campaign::Runs> runs = campaign::Runs::of(plan, options);
     if (!runs) return runs.errors();
     return FailureFile{runs->scenario({seed.first, 0}), seed, {}, {}};
 }
 
 // Returns the run that the command line names.
-Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
-                              SimulationOptions& options) {
+Result<FailureFile> named_run(const Parsed& parsed, std::optional<campaign::Seeds> seed,
+                              campaign::SimulationOptions& options) {
     if (parsed.files.empty()) return random_run(parsed, seed.value(), options);
     Result<FailureFile> found = read_failure(parsed.files.front(), options.setup, seed);
     if (found && seed) found->scenario.setup.seed = seed->first;
@@ -71,7 +72,7 @@ Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
 }
 
 // Returns the mistakes in what the command line names, and in its output files.
-std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seeds> seed) {
+std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<campaign::Seeds> seed) {
     if (parsed.files.size() > 1) return {about("FAILURE", "replay one failure at a time")};
     const bool is_number = !parsed.files.empty() && scenarios::read_count(parsed.files[0]).value &&
                            !std::filesystem::exists(parsed.files[0]);
@@ -79,15 +80,16 @@ std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seed
         return {about("whitewater replay", "name a failure folder or a trace, or add --seed N")};
     if (seed && seed->first != seed->last)
         return {about("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'")};
-    const FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
+    const scenarios::FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
     if (seed && !parsed.files.empty() && folder.is_complete())
         return {about("--seed", "a failure folder has its own seed; name a scenario in it")};
-    return output_errors(parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
-                         outputs_given(parsed, {"html", "trace"}));
+    return host::output_errors(
+        parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
+        host::outputs_given(parsed, {"html", "trace"}));
 }
 
 // One run that passes doesn't show that the failure of a folder is gone.
-int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
+int debug_saved_run(const FailureFile& saved, const campaign::RunCommandOptions& options,
                     std::optional<sim::Seq> event) {
     const int code = debug_failure(options, event);
     if (code != 0 || saved.folder.empty()) return code;
@@ -100,43 +102,46 @@ int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
 // Loads the failure that the command line names, with its saved options and its Raft, and then
 // replays it, or runs it for a debugger. With --base, it first says whether the failure is new.
 // Returns the exit code.
-int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandOptions& options) {
+int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
+                    campaign::RunCommandOptions& options) {
     std::vector<Diagnostic> errors;
     const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
     const bool debugs = parsed.has("debug") || parsed.has("stop-at");
     if (debugs && (parsed.has("explain") || parsed.has("html") || parsed.has("trace")))
         errors.push_back(about("--debug", "cannot be combined with --explain, --html, or --trace"));
-    const bool has_base = parsed.has("base") && text_of(parsed, "base") != no_base;
+    const bool has_base = parsed.has("base") && text_of(parsed, "base") != campaign::no_base;
     if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     const Result<FailureFile> found = named_run(parsed, seed, options);
-    if (!found) return report_errors(found.errors());
+    if (!found) return host::report_errors(found.errors());
     const Result<FailureFile> shrunk =
         parsed.has("original") ? found : shrunk_form(*found, options.setup);
-    if (!shrunk) return report_errors(shrunk.errors());
+    if (!shrunk) return host::report_errors(shrunk.errors());
     if (has_base && found->folder.empty())
-        return report_errors({about("--base", "needs a failure folder")});
-    if (const auto error = error_for_property(found->saved, found->folder); error && has_base)
-        return report_errors({*error});
+        return host::report_errors({about("--base", "needs a failure folder")});
+    if (const auto error = campaign::error_for_property(found->saved, found->folder);
+        error && has_base)
+        return host::report_errors({*error});
     // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
     if (!debugs && !parsed.has("original") && !found->folder.empty())
-        errors =
-            add_other_scenarios(FailureFolder(found->folder), options.setup, options.scenarios);
-    if (!errors.empty()) return report_errors(errors);
-    if (const auto error = adopt_options(parsed, *found, options)) return report_errors({*error});
+        errors = add_other_scenarios(scenarios::FailureFolder(found->folder), options.setup,
+                                     options.scenarios);
+    if (!errors.empty()) return host::report_errors(errors);
+    if (const auto error = adopt_options(parsed, *found, options))
+        return host::report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     // choose_raft() has removed the scenarios that this Raft can't run.
-    if (options.scenarios.empty()) return report_nothing_applicable(options);
+    if (options.scenarios.empty()) return campaign::report_nothing_applicable(options);
     options.persistent_workers.reset();  // each run of a replay gets a fresh program
     if (debugs) return debug_saved_run(*found, options, event);
-    catch_interrupts();
+    host::catch_interrupts();
     if (has_base)
         errors = print_verdict_on_base(text_of(parsed, "base"), *found, options.scenarios.front(),
                                        options);
-    if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    if (!errors.empty()) return report_errors(errors);
+    if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
+    if (!errors.empty()) return host::report_errors(errors);
     // For another Raft, replay() compares the two. With --base, the user has chosen the comparison.
     const bool is_other = !has_base && is_other_raft(*found, parsed, options);
     return replay(*found, *shrunk, options,
@@ -149,17 +154,17 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
 // seed. Returns the exit code.
 int replay_as_parsed(Parsed parsed) {
     std::vector<Diagnostic> errors;
-    const std::optional<Seeds> seed = seeds_given(parsed.options, errors);
+    const std::optional<campaign::Seeds> seed = campaign::seeds_given(parsed.options, errors);
     if (errors.empty()) errors = errors_in_files(parsed, seed);
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     if (seed) prefer_project(parsed);
-    if (parsed.has("base")) Guest::keep_versions_apart();
-    RunCommandOptions options;
+    if (parsed.has("base")) rafts::Guest::keep_versions_apart();
+    campaign::RunCommandOptions options;
     errors = read_options_and_project(parsed, options);
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     // Say which Raft ran. Outside the project's folder, the seed runs with our own Raft, and a pass
     // would suggest that the user's bug is fixed.
-    if (seed && !names_raft(parsed)) options.ending = "; tested Whitewater's own Raft";
+    if (seed && !campaign::names_raft(parsed)) options.ending = "; tested Whitewater's own Raft";
     options.explain = parsed.has("explain");
     options.html_file = text_of(parsed, "html");
     options.trace_file = text_of(parsed, "trace");

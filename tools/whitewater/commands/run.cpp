@@ -15,7 +15,7 @@ namespace {
 
 po::options_description run_options() {
     po::options_description options("options");
-    add_seed_options(options);
+    campaign::add_seed_options(options);
     options.add_options()(
         "trace", text_value("FILE"),
         "write the run's trace to this file (JSON Lines if it ends in .jsonl); with several runs, "
@@ -31,14 +31,14 @@ po::options_description run_options() {
         "quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
     add_project_options(options);
-    add_simulation_options(options);
+    campaign::add_simulation_options(options);
     return options;
 }
 
 // Reads the options that only this command has. Returns the mistakes.
-std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& options) {
+std::vector<Diagnostic> read_options(const Parsed& parsed, campaign::RunCommandOptions& options) {
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    options.seeds = seeds_given(parsed.options, errors);
+    options.seeds = campaign::seeds_given(parsed.options, errors);
     options.trace_file = text_of(parsed, "trace");
     options.html_file = text_of(parsed, "html");
     options.out_folder = text_of(parsed, "out");
@@ -52,15 +52,16 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
 
 // Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
 // Raft.
-std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& options) {
+std::vector<Diagnostic> use_failure_folder(Parsed& parsed, campaign::RunCommandOptions& options) {
     const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
     const Result<FailureFile> shrunk = found ? shrunk_form(*found, {}) : found;
     if (!shrunk) return shrunk.errors();
-    if (const auto error = error_for_property(found->saved, found->folder)) return {*error};
+    if (const auto error = campaign::error_for_property(found->saved, found->folder))
+        return {*error};
     if (const auto error = adopt_options(parsed, *shrunk, options)) return {*error};
     const scenarios::Scenario& scenario = shrunk->scenario;
     parsed.files = {scenario.source.file};
-    if (!options.seeds) options.seeds = Seeds{scenario.setup.seed, scenario.setup.seed};
+    if (!options.seeds) options.seeds = campaign::Seeds{scenario.setup.seed, scenario.setup.seed};
     return {};
 }
 
@@ -74,28 +75,28 @@ int run_command(const Words& words) {
         "linearizability. Inside a project, it builds and tests the project's Raft, and elsewhere "
         "Whitewater's own, unless you pass --raft or --raft-command. The exit code is that of the "
         "worst verdict.\n" +
-            std::string(about_names)};
+            std::string(host::about_names)};
     if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
 
-    RunCommandOptions options;
+    campaign::RunCommandOptions options;
     if (const auto errors = read_options(parsed, options); !errors.empty())
-        return report_errors(errors);
-    const FailureFolder folder(parsed.files.front());
+        return host::report_errors(errors);
+    const scenarios::FailureFolder folder(parsed.files.front());
     if (parsed.files.size() == 1 && folder.is_complete())
         if (const auto errors = use_failure_folder(parsed, options); !errors.empty())
-            return report_errors(errors);
+            return host::report_errors(errors);
     if (const std::string lacking = folder.lack(); !lacking.empty())
-        print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
-    const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
-    if (!files) return report_errors(files.errors());
-    const auto outputs = outputs_given(parsed, {"trace", "html", "junit", "markdown"});
-    if (const auto errors = output_errors(paths_of(*files), outputs); !errors.empty())
-        return report_errors(errors);
-    Result<std::vector<scenarios::Scenario>> loaded = load_scenarios(*files, options.setup);
-    if (!loaded) return report_errors(loaded.errors());
+        host::print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
+    if (!files) return host::report_errors(files.errors());
+    const auto outputs = host::outputs_given(parsed, {"trace", "html", "junit", "markdown"});
+    if (const auto errors = host::output_errors(host::paths_of(*files), outputs); !errors.empty())
+        return host::report_errors(errors);
+    Result<std::vector<scenarios::Scenario>> loaded = host::load_scenarios(*files, options.setup);
+    if (!loaded) return host::report_errors(loaded.errors());
     options.scenarios = std::move(*loaded);
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
-    catch_interrupts();
+    host::catch_interrupts();
     return run_scenarios(options);
 }
 

@@ -32,7 +32,7 @@ bool asks_only_why(scenarios::EventFilter filter) {
 }
 
 std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
-    const Result<sim::Trace> trace = load_trace(file);
+    const Result<sim::Trace> trace = host::load_trace(file);
     if (!trace) return trace.errors();
     if (auto errors = scenarios::filter_errors(*trace, options, file); !errors.empty())
         return errors;
@@ -57,20 +57,20 @@ int show_command(const Words& words) {
         "chain and what each event changed.\n"};
     if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+        return host::report_errors(lacking);
     ShowOptions options;
     // --to is an older name of --until.
     if (const auto to = parsed.options.find("to"); to != parsed.options.end())
         parsed.options.insert({"until", to->second});
     std::vector<Diagnostic> errors = read_filter_options(parsed.options, options);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return report_errors(errors);
-    if (options.width == 0) options.wrap = terminal_width();
+    if (!errors.empty()) return host::report_errors(errors);
+    if (options.width == 0) options.wrap = host::terminal_width();
     options.has_colors = has_colors(1);
     int code = 0;
     for (const std::string& file : parsed.files) {
         const std::vector<Diagnostic> problems = show_one(file, options);
-        if (!problems.empty()) code = report_errors(problems);
+        if (!problems.empty()) code = host::report_errors(problems);
     }
     return code;
 }

@@ -25,17 +25,17 @@ namespace {
 // empty. Then a folder gets it, too.
 class Shrink {
   public:
-    Shrink(const SimulationOptions& options, std::string output)
+    Shrink(const campaign::SimulationOptions& options, std::string output)
         : options_(options), output_(std::move(output)) {}
 
     int run(const FailureFile& file) {
         const std::optional<scenarios::Scenario> failing = first_failure(file, executor_);
         progress_.clear();
         if (!failing)
-            return exit_code(is_interrupted() ? Verdict::interrupted : Verdict::expectation);
+            return exit_code(host::is_interrupted() ? Verdict::interrupted : Verdict::expectation);
         const std::optional<Shrunk> shrunk = shrink(file, *failing);
         progress_.clear();
-        if (!shrunk && is_interrupted()) return exit_code(Verdict::interrupted);
+        if (!shrunk && host::is_interrupted()) return exit_code(Verdict::interrupted);
         if (!shrunk) {
             print_err("{}: the failure did not happen again, so the run is not deterministic\n",
                       file.scenario.source.file);
@@ -43,8 +43,9 @@ class Shrink {
         }
         write(*shrunk);
         if (updates_folder(file)) renew(file, *failing, *shrunk);
-        if (const auto& error = writer_.recording_error()) return report_internal_error(*error);
-        return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
+        if (const auto& error = writer_.recording_error())
+            return campaign::report_internal_error(*error);
+        return host::is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
 
   private:
@@ -54,13 +55,13 @@ class Shrink {
             shrinker.set_guard(std::move(guard));
             return shrinker.shrink(failing, scenarios::beginning_of);
         };
-        return shrink_alone({failing, options_, file.folder}, progress_, shrink_with);
+        return campaign::shrink_alone({failing, options_, file.folder}, progress_, shrink_with);
     }
 
     void show(const FailureFile& file, const Shrunk& best) {
-        const FailureFolder folder(file.folder);
+        const scenarios::FailureFolder folder(file.folder);
         if (updates_folder(file) && is_saved_failure(file, best) &&
-            !folder.has(failure_files::shrunk))
+            !folder.has(scenarios::failure_files::shrunk))
             writer_.announce_if_short(folder, best);
         if (line_.empty()) events_at_first_ = best.events;
         line_ = fmt::format("{} steps, {} events", best.scenario.steps.size(), best.events);
@@ -77,37 +78,39 @@ class Shrink {
 
     // All files of a folder must tell of one failure, with the options that it remembers.
     bool is_saved_failure(const FailureFile& file, const Shrunk& shrunk) const {
-        const SavedVerdict& saved = file.saved;
+        const scenarios::SavedVerdict& saved = file.saved;
         return shrunk.finding.is_stored_as(saved.finding.id) &&
                saved.raft.empty() == options_.raft().empty() &&
                saved.raft_flags == options_.terms.flags() && saved.options == options_;
     }
 
     void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
-        const FailureFolder folder(file.folder);
+        const scenarios::FailureFolder folder(file.folder);
         if (!is_saved_failure(file, shrunk))
             return print_err("{} stays as it is, because its failure or its options differ\n",
                              file.folder);
         // The search for harm may be interrupted, so the result is saved first. If the folder has
         // it already, its report may tell of harm, and stays until the search has ended.
-        const bool is_saved = !is_interrupted() && folder.has(failure_files::harm_note) &&
-                              folder.text_of(failure_files::shrunk) == writer_.text_of(shrunk);
+        const bool is_saved =
+            !host::is_interrupted() && folder.has(scenarios::failure_files::harm_note) &&
+            folder.text_of(scenarios::failure_files::shrunk) == writer_.text_of(shrunk);
         if (!is_saved && !writer_.add_shrunk(folder, shrunk)) return;
         if (scenarios::may_lead_to_harm(shrunk.finding.id) &&
-            !writer_.search_harm_and_add(folder, failing, shrunk, HarmEffort::thorough))
+            !writer_.search_harm_and_add(folder, failing, shrunk, campaign::HarmEffort::thorough))
             return;
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
-        print_err("wrote {}\n", folder.file(failure_files::report));
+        print_err("wrote {}\n", folder.file(scenarios::failure_files::report));
     }
 
     void write(const Shrunk& shrunk) {
         const std::string text = writer_.text_of(shrunk);
         if (output_.empty())
-            print_lines(with_wrapped_comment(text, terminal_width()));
-        else if (!write_file(output_, text))
+            print_lines(host::with_wrapped_comment(text, host::terminal_width()));
+        else if (!host::write_file(output_, text))
             return;
         flush_output();
-        if (is_interrupted()) print_err("interrupted; this is the shortest scenario so far\n");
+        if (host::is_interrupted())
+            print_err("interrupted; this is the shortest scenario so far\n");
         // Rounder times can make a simpler run longer.
         const std::string saved =
             shrunk.events < events_at_first_
@@ -119,23 +122,23 @@ class Shrink {
                   writer_.command_for(output_, shrunk.scenario.setup.seed));
     }
 
-    const SimulationOptions& options_;
+    const campaign::SimulationOptions& options_;
     std::string output_;
     std::string line_;
     std::uint64_t events_at_first_ = 0;
     std::uint64_t shown_ = 0;
     ProgressLine progress_;
-    WorkerFolderWriter writer_{options_, progress_};
-    PoolExecutor executor_{options_, [this] { show_progress(); }};
+    campaign::WorkerFolderWriter writer_{options_, progress_};
+    campaign::PoolExecutor executor_{options_, [this] { show_progress(); }};
 };
 
 po::options_description shrink_options() {
     po::options_description options("options");
     options.add_options()("output,o", text_value("FILE"),
                           "write the scenario to this file (default: standard output)");
-    add_seed_options(options);
+    campaign::add_seed_options(options);
     add_project_options(options);
-    add_simulation_options(options);
+    campaign::add_simulation_options(options);
     return options;
 }
 
@@ -149,30 +152,32 @@ int shrink_command(const Words& words) {
         "failure folder, the trace of a failed run, or a scenario, in which case the first failing "
         "seed is used. The result lists each fault and each operation on its own line. Without "
         "--output, a failure folder is updated with the result and a new REPORT.md.\n" +
-            std::string(about_names)};
+            std::string(host::about_names)};
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 
-    SimulationOptions options;
+    campaign::SimulationOptions options;
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    const std::optional<Seeds> seeds = seeds_given(parsed.options, errors);
+    const std::optional<campaign::Seeds> seeds = campaign::seeds_given(parsed.options, errors);
     if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "shrink one failure at a time"));
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     const std::string output = text_of(parsed, "output");
     if (!output.empty())
-        if (const auto clashes = output_errors(FailureFolder(parsed.files.front()).originals(),
-                                               outputs_given(parsed, {"output"}));
+        if (const auto clashes =
+                host::output_errors(scenarios::FailureFolder(parsed.files.front()).originals(),
+                                    host::outputs_given(parsed, {"output"}));
             !clashes.empty())
-            return report_errors(clashes);
+            return host::report_errors(clashes);
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
-    if (!file) return report_errors(file.errors());
+    if (!file) return host::report_errors(file.errors());
     std::vector<scenarios::Scenario> runnable{file->scenario};
-    if (const auto error = error_for_property(file->saved, file->folder))
-        return report_errors({*error});
-    if (const auto error = adopt_options(parsed, *file, options)) return report_errors({*error});
+    if (const auto error = campaign::error_for_property(file->saved, file->folder))
+        return host::report_errors({*error});
+    if (const auto error = adopt_options(parsed, *file, options))
+        return host::report_errors({*error});
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
-    if (runnable.empty()) return report_nothing_applicable(options);
+    if (runnable.empty()) return campaign::report_nothing_applicable(options);
     file->scenario = std::move(runnable.front());
-    catch_interrupts();
+    host::catch_interrupts();
     return Shrink(options, output).run(*file);
 }
 

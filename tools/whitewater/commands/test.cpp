@@ -36,7 +36,7 @@ po::options_description test_options() {
     add("resume", text_value("DIR"), "resume the test in this folder, or start one there");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
-    add_simulation_options(options);
+    campaign::add_simulation_options(options);
     return options;
 }
 
@@ -69,25 +69,28 @@ bool has_foreign_files(const fs::path& folder) {
 std::string folder_of_results(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
         if (parsed.has(option)) return text_of(parsed, option);
-    const fs::path folder = CampaignFolder::create_numbered();
+    const fs::path folder = campaign::CampaignFolder::create_numbered();
     const fs::path ignore = folder.parent_path() / ".gitignore";
     std::error_code ignored;
-    if (fs::exists(folder, ignored) && !fs::exists(ignore, ignored)) write_file(ignore, "*\n");
+    if (fs::exists(folder, ignored) && !fs::exists(ignore, ignored))
+        host::write_file(ignore, "*\n");
     return folder;
 }
 
 // Takes the seeds and the time from the folder's search, unless the command line chooses them.
-std::vector<Diagnostic> resume(const Parsed& parsed, const CampaignFolder& folder, TestPlan& plan) {
+std::vector<Diagnostic> resume(const Parsed& parsed, const campaign::CampaignFolder& folder,
+                               TestPlan& plan) {
     plan.is_resumed = true;
     if (!plan.searches || !folder.has_plan()) return {};
     const bool is_chosen = parsed.has("seeds") || parsed.has("for") || parsed.has("profile");
     if (!is_chosen) plan.search.lasting.reset();
     if (!is_chosen || plan.has_fresh_seeds) plan.search.seeds.reset();
-    const VerdictOptions options = plan.search.options;
+    const campaign::VerdictOptions options = plan.search.options;
     std::vector<Diagnostic> errors = folder.complete(plan.search);
     if (errors.empty() && plan.search.options != options)
         errors.push_back(about(folder.path(), "this test had further options; pass them again"));
-    plan.has_fresh_seeds = errors.empty() && plan.search.seeds.value_or(Seeds()).last == UINT64_MAX;
+    plan.has_fresh_seeds =
+        errors.empty() && plan.search.seeds.value_or(campaign::Seeds()).last == UINT64_MAX;
     return errors;
 }
 
@@ -115,9 +118,10 @@ int test_command(const std::vector<std::string>& words) {
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
     const bool resumes = parsed.has("resume");
     if (resumes && parsed.has("out") && text_of(parsed, "out") != text_of(parsed, "resume"))
-        return report_errors({about("--out", "a test stays in the folder that --resume names")});
-    Result<scenarios::Project> project = project_here();
-    if (!project) return report_errors(project.errors());
+        return host::report_errors(
+            {about("--out", "a test stays in the folder that --resume names")});
+    Result<scenarios::Project> project = campaign::project_here();
+    if (!project) return host::report_errors(project.errors());
     // The project's file has its bare name only if it is in the working directory.
     const bool is_elsewhere = project->file != scenarios::project_file;
     if (is_elsewhere) enter_project(*project, parsed);
@@ -129,21 +133,22 @@ int test_command(const std::vector<std::string>& words) {
     // After a change of directory, use an absolute path, so that printed paths work in the user's
     // shell.
     const fs::path results = folder_of_results(parsed);
-    CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
-                          CampaignFolder::Owner::test);
-    const bool is_of_explore = CampaignFolder(results, CampaignFolder::Owner::explore).has_plan();
+    campaign::CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
+                                    campaign::CampaignFolder::Owner::test);
+    const bool is_of_explore =
+        campaign::CampaignFolder(results, campaign::CampaignFolder::Owner::explore).has_plan();
     if (is_of_explore || has_foreign_files(results))
-        return report_errors({about(folder.path(), "this folder is in use; name a new one")});
+        return host::report_errors({about(folder.path(), "this folder is in use; name a new one")});
     if (const auto code = folder.lock()) return *code;
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
     if (!resumes) {
         folder.forget_results();
         folder.forget_plan();
     } else if (const auto errors = resume(parsed, folder, plan); !errors.empty()) {
-        return report_errors(errors);
+        return host::report_errors(errors);
     }
-    catch_interrupts();
+    host::catch_interrupts();
     return run_test(plan, folder);
 }
 

@@ -75,9 +75,10 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
     options.size.most_lines = limit_of(parsed, errors);
     if (parsed.has("output")) {
         options.output = text_of(parsed, "output");
-        OutputFile output{"--output", options.output};
-        if (text_of(parsed, "to") == "history") output.kind = FileKind::history;
-        const auto clashes = output_errors({options.file}, {output}, Dash::is_standard_output);
+        host::OutputFile output{"--output", options.output};
+        if (text_of(parsed, "to") == "history") output.kind = host::FileKind::history;
+        const auto clashes =
+            host::output_errors({options.file}, {output}, host::Dash::is_standard_output);
         errors.append_range(clashes);
         if (options.output == "-") options.output.clear();
     }
@@ -140,20 +141,20 @@ Result<void> write_format(const sim::Trace& trace, const TraceCommandOptions& op
 }
 
 int write_one(const TraceCommandOptions& options) {
-    const Result<sim::Trace> trace = load_trace(options.file);
-    if (!trace) return report_errors(trace.errors());
+    const Result<sim::Trace> trace = host::load_trace(options.file);
+    if (!trace) return host::report_errors(trace.errors());
     if (auto errors = scenarios::filter_errors(*trace, options.filter, options.file);
         !errors.empty())
-        return report_errors(errors);
+        return host::report_errors(errors);
     const bool is_printed = options.output.empty();
-    std::optional<FileWriter> file;
+    std::optional<host::FileWriter> file;
     if (!is_printed) file.emplace(options.output);
     std::string remark;
     const Result<void> written = write_format(
         *trace, options,
         [&](std::string_view text) { is_printed ? options.format.print(text) : file->write(text); },
         remark);
-    if (!written) return report_errors(written.errors());
+    if (!written) return host::report_errors(written.errors());
     if (file) {
         if (const std::string problem = file->commit(); !problem.empty()) {
             print_unwritten(problem);
@@ -182,12 +183,12 @@ int trace_command(const Words& words) {
         "'whitewater trace merge' builds a trace from the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+        return host::report_errors(lacking);
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
-    if (!errors.empty()) return report_errors(errors);
+    if (!errors.empty()) return host::report_errors(errors);
     if (options.format.name == "binary" && options.output.empty() && isatty(STDOUT_FILENO) != 0)
-        return report_errors(
+        return host::report_errors(
             {about("--output", "a terminal cannot show a binary trace; name a file")});
     return write_one(options);
 }

@@ -31,7 +31,7 @@ Result<Words> journals_in(const Words& paths) {
             names.push_back(path);
             continue;
         }
-        const Result<Words> journals = files_below(path, ".journal");
+        const Result<Words> journals = host::files_below(path, ".journal");
         if (!journals) return journals.errors();
         names.append_range(*journals);
         if (journals->empty())
@@ -68,22 +68,22 @@ std::optional<Diagnostic> size_error(const Words& names) {
     return std::nullopt;
 }
 
-Result<MergedTrace> merge_files(const Words& names) {
+Result<importers::MergedTrace> merge_files(const Words& names) {
     if (const auto error = size_error(names)) return *error;
     const auto since_1970 = std::chrono::system_clock::now().time_since_epoch();
     const Time now{std::chrono::duration_cast<std::chrono::microseconds>(since_1970).count()};
-    std::vector<JournalFile> files;
+    std::vector<importers::JournalFile> files;
     Time until = Time::never();
     for (const std::string& name : names) {
         const bool is_open = is_locked(name);
         if (is_open) until = now;
-        const Result<Bytes> bytes = read_file(name);
+        const Result<Bytes> bytes = host::read_file(name);
         if (!bytes) return bytes.errors();
         Result<sim::Journal> journal = sim::read_journal(*bytes, name);
         if (!journal) return journal.errors();
         files.push_back({name, std::move(*journal), is_open});
     }
-    return merge_journals(files, until);
+    return importers::merge_journals(files, until);
 }
 
 }  // namespace
@@ -99,19 +99,20 @@ int trace_merge_command(const Words& words) {
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const Result<Words> names = journals_in(parsed.files);
-    if (!names) return report_errors(names.errors());
+    if (!names) return host::report_errors(names.errors());
     const std::string output = text_of(parsed, "output");
-    const NameSource source =
-        parsed.options.at("output").defaulted() ? NameSource::derived : NameSource::given;
+    const host::NameSource source = parsed.options.at("output").defaulted()
+                                        ? host::NameSource::derived
+                                        : host::NameSource::given;
     const std::vector<Diagnostic> clashes =
-        output_errors(*names, {{"--output", output, FileKind::trace, source}});
-    if (!clashes.empty()) return report_errors(clashes);
+        host::output_errors(*names, {{"--output", output, host::FileKind::trace, source}});
+    if (!clashes.empty()) return host::report_errors(clashes);
 
-    const Result<MergedTrace> merged = merge_files(*names);
-    if (!merged) return report_errors(merged.errors());
+    const Result<importers::MergedTrace> merged = merge_files(*names);
+    if (!merged) return host::report_errors(merged.errors());
     const sim::Trace& trace = merged->trace;
     for (const std::string& remark : merged->remarks) print_err("note: {}\n", remark);
-    if (write_file(output, as_text(sim::to_binary(trace))))
+    if (host::write_file(output, as_text(sim::to_binary(trace))))
         print_out(
             "wrote {0}: {1} events from {2} journals\n"
             "check it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",

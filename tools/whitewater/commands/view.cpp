@@ -34,30 +34,31 @@ std::string page_name(std::string name) {
 }
 
 // Returns the page that --output names, or else the default one for `input`.
-OutputFile page_for(const Parsed& parsed, const std::string& input) {
-    if (parsed.has("output")) return {"--output", text_of(parsed, "output"), FileKind::replay_page};
-    return {input, page_name(input), FileKind::replay_page, NameSource::derived};
+host::OutputFile page_for(const Parsed& parsed, const std::string& input) {
+    if (parsed.has("output"))
+        return {"--output", text_of(parsed, "output"), host::FileKind::replay_page};
+    return {input, page_name(input), host::FileKind::replay_page, host::NameSource::derived};
 }
 
 void write_page(const std::string& text, const std::string& page) {
     if (page == "-")
         print_bytes(text);
-    else if (write_file(page, text))
+    else if (host::write_file(page, text))
         print_out("wrote {}; open it in a browser\n", page);
 }
 
 int view_one(const std::string& file, const std::string& page) {
-    const Result<sim::Trace> trace = load_trace(file);
-    if (!trace) return report_errors(trace.errors());
+    const Result<sim::Trace> trace = host::load_trace(file);
+    if (!trace) return host::report_errors(trace.errors());
     const Result<scenarios::Judgement> judged =
         scenarios::judge(*trace, file, scenarios::ExplainMode::with_explanation);
-    if (!judged) return report_errors(judged.errors());
+    if (!judged) return host::report_errors(judged.errors());
     report_refuted_steps(judged->explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
     scenarios::ReplayReport report = scenarios::report_of(
         scenarios::findings_to_show(*judged, *trace), *trace, judged->explanation);
-    report.faults = experiment_with_faults(*trace, judged->explanation);
-    write_page(replay_page(sim::to_binary(*trace), report), page);
+    report.faults = campaign::experiment_with_faults(*trace, judged->explanation);
+    write_page(campaign::replay_page(sim::to_binary(*trace), report), page);
     return 0;
 }
 
@@ -73,12 +74,12 @@ bool names_run(const Parsed& parsed) {
 // Runs a scenario and writes its page. Returns 0 if the page was written, even if the run failed.
 int view_run(Parsed parsed) {
     if (parsed.files.size() > 1)
-        return report_errors({about("FILE", "view one scenario at a time")});
+        return host::report_errors({about("FILE", "view one scenario at a time")});
     const std::string name =
         parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
-    const OutputFile output = page_for(parsed, name);
-    if (const auto errors = output_errors(parsed.files, {output}); !errors.empty())
-        return report_errors(errors);
+    const host::OutputFile output = page_for(parsed, name);
+    if (const auto errors = host::output_errors(parsed.files, {output}); !errors.empty())
+        return host::report_errors(errors);
     const std::string& page = output.name;
     parsed.options.try_emplace("html", page, false);
     prefer_project(parsed);
@@ -100,7 +101,7 @@ int view_command(const Words& words) {
     po::options_description of_runs("options for a scenario");
     add_verbose_option(of_runs);
     add_project_options(of_runs);
-    add_simulation_options(of_runs);
+    campaign::add_simulation_options(of_runs);
     options.add(of_runs);
     Parsed parsed;
     const Help help{"usage: whitewater view [OPTION]... [FILE]...",
@@ -113,16 +114,17 @@ int view_command(const Words& words) {
     if (names_run(parsed)) return view_run(parsed);
     for (const auto& each : of_runs.options())
         if (parsed.options.contains(each->long_name()))
-            return report_errors({about("--" + each->long_name(), "needs a scenario or --seed")});
+            return host::report_errors(
+                {about("--" + each->long_name(), "needs a scenario or --seed")});
     const Words named = parsed.files;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+        return host::report_errors(lacking);
     const bool is_named = parsed.has("output");
     if (is_named && parsed.files.size() > 1)
-        return report_errors(
+        return host::report_errors(
             {about("--output",
                    "one page holds only one trace; leave out --output to write a page per trace")});
-    std::vector<OutputFile> pages;
+    std::vector<host::OutputFile> pages;
     if (is_named || parsed.files.empty())
         pages.push_back(page_for(parsed, "whitewater"));
     else
@@ -131,12 +133,13 @@ int view_command(const Words& words) {
             if (std::filesystem::exists(file, none) &&
                 !std::filesystem::is_regular_file(file, none) &&
                 !std::filesystem::is_directory(file, none))
-                return report_errors({about(file, "not a regular file, so name the page with -o")});
+                return host::report_errors(
+                    {about(file, "not a regular file, so name the page with -o")});
             pages.push_back(page_for(parsed, file));
         }
-    const auto errors = output_errors(parsed.files, pages, Dash::is_standard_output);
-    if (!errors.empty()) return report_errors(errors);
-    if (parsed.files.empty()) write_page(replay_page({}, {}), pages.front().name);
+    const auto errors = host::output_errors(parsed.files, pages, host::Dash::is_standard_output);
+    if (!errors.empty()) return host::report_errors(errors);
+    if (parsed.files.empty()) write_page(campaign::replay_page({}, {}), pages.front().name);
     int worst = 0;
     for (std::size_t i = 0; i < parsed.files.size(); ++i) {
         const int code = view_one(parsed.files[i], pages[i].name);

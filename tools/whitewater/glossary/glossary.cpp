@@ -60,7 +60,7 @@ std::string without_link_targets(std::string text) {
 // Returns the rows of language.md that describe syntax, which are those that begin with a backtick.
 // Returns none if the manual isn't installed.
 std::vector<SyntaxRow> read_syntax_rows() {
-    const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
+    const Result<Bytes> page = host::read_file(host::installed_folder("docs") / "language.md");
     std::vector<SyntaxRow> rows;
     std::string table;  // the first cell of the current table's header; empty outside of a table
     for (std::string line : split_at_each(page ? as_text(*page) : "", '\n')) {
@@ -108,13 +108,13 @@ struct InstalledScenario {
 
 std::vector<InstalledScenario> installed_scenarios(const std::string& folder) {
     std::vector<InstalledScenario> found;
-    const Result<std::vector<ScenarioFile>> files = find_scenarios({folder});
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({folder});
     if (!files) return found;
-    for (const ScenarioFile& file : *files) {
-        const Result<std::string> text = read_scenario_text(file);
+    for (const host::ScenarioFile& file : *files) {
+        const Result<std::string> text = host::read_scenario_text(file);
         if (!text) continue;
         std::string_view rest = *text;
-        const std::string comment = take_comment(rest);
+        const std::string comment = host::take_comment(rest);
         found.push_back({file.name.substr(folder.size() + 1), comment, split_at_each(rest, '\n')});
     }
     return found;
@@ -360,10 +360,10 @@ std::string with_tables_flattened(std::string_view markdown) {
 
 // Adds each installed adapter with its README, and the options that the README lists.
 void add_adapter_entries(Glossary& entries) {
-    const Result<std::vector<std::string>> names = shipped_libraries();
+    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
     for (const std::string& name : names ? *names : std::vector<std::string>{}) {
         const std::string folder = name.substr(1);  // "etcd" for "@etcd"
-        const auto file = read_file(installed_folder("guests") / folder / "README.md");
+        const auto file = host::read_file(host::installed_folder("guests") / folder / "README.md");
         if (!file) continue;
         const std::string_view readme = as_text(ByteView(file.value()));
         entries.push_back(

@@ -41,21 +41,22 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
 
 // Opens the Raft that the command line names. Returns null if it names none. A program starts in
 // `directory`.
-Result<std::shared_ptr<Guest>> named_guest(const Parsed& parsed, Guest::Terms terms,
-                                           const std::string& directory) {
-    if (const std::string name = text_of(parsed, "raft"); names_library(name))
-        return Guest::build(name, build_request_of(parsed), terms);
-    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (parsed.has("raft")) return Guest::open(text_of(parsed, "raft"), terms);
+Result<std::shared_ptr<rafts::Guest>> named_guest(const Parsed& parsed, rafts::Guest::Terms terms,
+                                                  const std::string& directory) {
+    if (const std::string name = text_of(parsed, "raft"); rafts::names_library(name))
+        return rafts::Guest::build(name, campaign::build_request_of(parsed), terms);
+    if (const std::optional<Diagnostic> error = campaign::option_without_library(parsed))
+        return *error;
+    if (parsed.has("raft")) return rafts::Guest::open(text_of(parsed, "raft"), terms);
     if (parsed.has("raft-command"))
-        return Guest::start(text_of(parsed, "raft-command"), terms, directory);
+        return rafts::Guest::start(text_of(parsed, "raft-command"), terms, directory);
     if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
-    return std::shared_ptr<Guest>();
+    return std::shared_ptr<rafts::Guest>();
 }
 
-std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
+std::vector<Diagnostic> open_named_raft(const Parsed& parsed, campaign::SimulationOptions& options,
                                         const std::string& directory = ".") {
-    Result<std::shared_ptr<Guest>> guest = named_guest(parsed, options.terms, directory);
+    Result<std::shared_ptr<rafts::Guest>> guest = named_guest(parsed, options.terms, directory);
     if (!guest) return guest.errors();
     options.guest = std::move(*guest);
     return {};
@@ -89,16 +90,16 @@ bool names_saved_run(const Parsed& parsed) {
     if (parsed.files.size() > 1) return false;
     if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
         return scenarios::FailureFolder(file).is_complete();
-    const Result<Bytes> bytes = read_input(file);
+    const Result<Bytes> bytes = host::read_input(file);
     return bytes && is_trace(*bytes);
 }
 
 // Returns the mistakes if an output would replace the project's file or its Raft.
 std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const Parsed& parsed) {
     const std::vector<std::string> inputs{project.file, raft_of(project).file};
-    for (const OutputFile& output :
-         outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
-        if (auto errors = output_errors(inputs, {output}, Dash::is_standard_output);
+    for (const host::OutputFile& output :
+         host::outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
+        if (auto errors = host::output_errors(inputs, {output}, host::Dash::is_standard_output);
             !errors.empty())
             return errors;
     return {};
@@ -144,29 +145,30 @@ void add_project_options(boost::program_options::options_description& options) {
 }
 
 void prefer_project(Parsed& parsed) {
-    if (names_raft(parsed) && !parsed.has("no-project") && scenarios::find_project())
+    if (campaign::names_raft(parsed) && !parsed.has("no-project") && scenarios::find_project())
         parsed.options.try_emplace("project");
 }
 
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options) {
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed,
+                                                 campaign::SimulationOptions& options) {
     const bool insists = parsed.has("project");
     if (insists && parsed.has("no-project"))
         return {about("--project", "cannot be combined with --no-project")};
-    if (!insists && (parsed.has("no-project") || names_raft(parsed)))
-        return read_simulation_options(parsed, options);
+    if (!insists && (parsed.has("no-project") || campaign::names_raft(parsed)))
+        return campaign::read_simulation_options(parsed, options);
     if (!insists && !scenarios::find_project()) {
         if (const auto error = scenario_of_other_project(parsed)) return {*error};
         if (const auto error = project_around_repository(parsed)) return {*error};
-        return read_simulation_options(parsed, options);
+        return campaign::read_simulation_options(parsed, options);
     }
-    const Result<Project> found = project_here();
+    const Result<Project> found = campaign::project_here();
     if (!found) return found.errors();
     const Project& project = *found;
     if (!insists && plants_bug(parsed) && !raft_of(project).is_empty())
-        return read_simulation_options(parsed, options);
+        return campaign::read_simulation_options(parsed, options);
     if (auto errors = errors_in_outputs_beside(project, parsed); !errors.empty()) return errors;
     options.project = std::make_shared<const Project>(project);
-    if (names_saved_run(parsed)) return read_simulation_options(parsed, options);
+    if (names_saved_run(parsed)) return campaign::read_simulation_options(parsed, options);
     // The project's `set` is meant for random scenarios. It comes first, so the command line wins.
     for (const ProjectValue& setting : project.settings)
         if (parsed.files.empty()) options.add_settings({setting.text});
@@ -174,31 +176,32 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
 }
 
 std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,
-                                                  SimulationOptions& options) {
+                                                  campaign::SimulationOptions& options) {
     if (plants_bug(parsed) && !raft_of(project).is_empty())
         return {about("--set",
                       "only Whitewater's own Raft has mutations, and this tests the project's")};
     supply_option(parsed, "fail-on", project.fail_on.text);
     for (const auto& [name, value] : project.options)
         options.add_settings({fmt::format("option {}={}", name, value.text)});
-    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    std::vector<Diagnostic> errors = campaign::read_simulation_options(parsed, options);
     for (const Project::Known& known : project.known)
         if (known.id) options.known.insert(known.id.text);
     return errors;
 }
 
 bool uses_raft_of_project(const Parsed& parsed) {
-    return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
+    return !campaign::names_raft(parsed) && !parsed.has("raft-source") &&
+           !parsed.has("raft-version");
 }
 
 // Runs the project's `build`, and opens its Raft, as if the command line named it. Another Raft on
 // the command line replaces the project's, and skips the build. --raft-source and --raft-version
 // replace only the library's version. If the file has chosen all of it, an error names its line.
 std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
-                                     SimulationOptions& options) {
-    if (!names_raft(parsed) || spells_out_raft_of(project, parsed))
-        if (const auto done = build_project(project); !done) return done.errors();
-    if (names_raft(parsed)) return open_named_raft(parsed, options);
+                                     campaign::SimulationOptions& options) {
+    if (!campaign::names_raft(parsed) || spells_out_raft_of(project, parsed))
+        if (const auto done = campaign::build_project(project); !done) return done.errors();
+    if (campaign::names_raft(parsed)) return open_named_raft(parsed, options);
     if (const auto error = lack_of_raft_in(project); error && !plants_bug(parsed)) return {*error};
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
@@ -214,39 +217,42 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     return {in_file(project, errors[0])};
 }
 
-std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
+std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed,
+                                         campaign::SimulationOptions& options) {
     if (std::exchange(options.has_opened_raft, true)) return {};
     if (options.project != nullptr) {
         std::vector<Diagnostic> errors = open_raft_of(*options.project, parsed, options);
         if (!errors.empty()) return errors;
-        return mistakes_in(*options.project, /*kept=*/{}, run_options(options).guest);
+        return mistakes_in(*options.project, /*kept=*/{}, campaign::run_options(options).guest);
     }
-    if (names_raft(parsed) && !parsed.has("no-project"))
-        if (const Result<Project> project = project_here())
+    if (campaign::names_raft(parsed) && !parsed.has("no-project"))
+        if (const Result<Project> project = campaign::project_here())
             return open_raft_of(*project, parsed, options);
     return open_named_raft(parsed, options);
 }
 
-std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
+std::optional<int> choose_raft(const Parsed& parsed, campaign::SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
     if (const auto errors = open_chosen_raft(parsed, options); !errors.empty())
-        return report_errors(errors);
-    if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
+        return host::report_errors(errors);
+    if (const auto errors = campaign::add_old_version(options); !errors.empty())
+        return host::report_errors(errors);
     note_chosen_raft(parsed, options);
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
-    if (const Result<Project> project = project_here(); project && !raft_of(*project).is_empty()) {
-        const Guest* guest = options.guest.get();
+    if (const Result<Project> project = campaign::project_here();
+        project && !raft_of(*project).is_empty()) {
+        const rafts::Guest* guest = options.guest.get();
         options.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
-        if (guest == nullptr || !is_raft_of(*project, guest->source()))
+        if (guest == nullptr || !campaign::is_raft_of(*project, guest->source()))
             options.ending += ", NOT the project's";
     }
-    return fit_to_raft(options, scenarios);
+    return campaign::fit_to_raft(options, scenarios);
 }
 
 // The project's Raft needs no name, which also keeps a command right in another clone. Inside a
 // project, our own Raft needs one.
-void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
-    const Result<Project> project = project_here();
+void note_chosen_raft(const Parsed& parsed, campaign::SimulationOptions& options) {
+    const Result<Project> project = campaign::project_here();
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
     if (options.guest == nullptr) {
         if (project && !is_by_project) options.raft_option = " --no-project";
@@ -255,7 +261,8 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     const scenarios::RaftSource& source = options.guest->source();
     // `cargo test` names a copy of the project's Raft, which may not last. is_raft_of() lets any
     // version pass for a missing one, but a seed needs the very version.
-    const bool is_copy = options.project != nullptr && is_raft_of(*options.project, source) &&
+    const bool is_copy = options.project != nullptr &&
+                         campaign::is_raft_of(*options.project, source) &&
                          raft_of(*options.project).version == source.version;
     if (is_by_project)
         options.raft_option = upgrade_words(source);
@@ -270,21 +277,21 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
 std::string hash_of_tracked_files(const std::filesystem::path& folder) {
     std::uint64_t hash = 0;
     for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
-        for (const std::string& name : git_list(folder, files))
-            if (const Result<Bytes> content = read_file(folder / name))
+        for (const std::string& name : host::git_list(folder, files))
+            if (const Result<Bytes> content = host::read_file(folder / name))
                 hash ^= hash_text(as_text(*content), hash_text(name));
     return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
 }
 
 // The adapter's hash covers neither the modules nor the shared libraries that it loads.
-void note_sources(const Parsed& parsed, SimulationOptions& options) {
+void note_sources(const Parsed& parsed, campaign::SimulationOptions& options) {
     if (options.guest && options.project && uses_raft_of_project(parsed))
         options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
 }
 
 // names_library() rules out a shared object whose file name only begins with '@'.
 bool is_bundled_release(const scenarios::RaftSource& raft) {
-    return raft.file.starts_with('@') && raft.checkout.empty() && names_library(raft.file);
+    return raft.file.starts_with('@') && raft.checkout.empty() && rafts::names_library(raft.file);
 }
 
 bool is_trace(const Bytes& bytes) {

@@ -41,7 +41,7 @@ void await_enter() {
 // Prints a gdb command for each process of the program, and waits for Enter. It lists them all,
 // because the first one is often only a shell.
 void await_debugger_of_program() {
-    const std::vector<pid_t> processes = programs::descendants_of(::getpid()).processes;
+    const std::vector<pid_t> processes = adapters::descendants_of(::getpid()).processes;
     for (const pid_t process : processes) {
         std::string name;
         std::getline(std::ifstream(fmt::format("/proc/{}/comm", process)), name);
@@ -56,7 +56,7 @@ void await_debugger_of_program() {
 
 // Pauses so that the user can set a breakpoint. A separate program needs a debugger of its own. A
 // Raft in this process stops the debugger that is attached, or else waits for one.
-void stop_for_debugger(const Guest* guest) {
+void stop_for_debugger(const rafts::Guest* guest) {
     if (guest != nullptr && guest->is_program()) return await_debugger_of_program();
     if (!has_debugger()) {
         print_err("  gdb -p {}\nAttach a debugger, and let it continue. Then press Enter here.\n",
@@ -87,16 +87,17 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 // Runs the failure twice. The first run, in a worker, records all calls to the Raft, and chooses
 // the one to stop at: that of `event`, or else the one that the explanation blames. The second run
 // is in this process, where a debugger can follow it, and pauses before that call.
-int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
+int debug_failure(const campaign::RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
-    RecordedRun recorded{scenario, result_in_new_process(scenario, options)};
+    RecordedRun recorded{scenario, campaign::result_in_new_process(scenario, options)};
     // There is no trace after Ctrl-C, or if the first event has ended the process.
-    const bool has_trace =
-        !record_with_calls(recorded, run_options(options)).value_or(Bytes()).empty();
-    if (has_trace) recorded.explanation = explanation_of(recorded.trace);
-    if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
+    const bool has_trace = !campaign::record_with_calls(recorded, campaign::run_options(options))
+                                .value_or(Bytes())
+                                .empty();
+    if (has_trace) recorded.explanation = campaign::explanation_of(recorded.trace);
+    if (recorded.recording_error) return campaign::report_internal_error(*recorded.recording_error);
     if (event && (*event == 0 || *event > recorded.trace.records.size()))
-        return report_errors(
+        return host::report_errors(
             {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
                                             recorded.trace.records.size()))});
     const bool has_failed = !recorded.result.findings.empty();
@@ -106,7 +107,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     else if (has_failed)
         stop = call_of_cause(recorded);
     if (event && !stop)
-        return report_errors(
+        return host::report_errors(
             {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
     // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
@@ -114,7 +115,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
 
     sim::Trace trace;  // CallTap needs one
-    scenarios::RunOptions options_here = run_options(options);
+    scenarios::RunOptions options_here = campaign::run_options(options);
     options_here.trace = &trace;
     std::size_t calls_seen = 0;
     const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
@@ -124,12 +125,12 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     });
     const scenarios::RunResult result = run_here(scenario, options_here);
     const std::string command =
-        command_to_run(options, scenario.source.file, {result.seed, result.seed});
+        campaign::command_to_run(options, scenario.source.file, {result.seed, result.seed});
     if (result.findings.empty())
         print_wrapped(headline(scenario, result) + "\n");
     else
-        RunFiles(options).print_failure(
-            0, options.verbose ? result : without_verbose_details(result), command);
+        campaign::RunFiles(options).print_failure(
+            0, options.verbose ? result : campaign::without_verbose_details(result), command);
     return exit_code(result.verdict);
 }
 

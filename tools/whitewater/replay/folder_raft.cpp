@@ -33,7 +33,7 @@ const std::string& path_of_failure(const FailureFile& file) {
 }
 
 // Returns the saved Raft as seen from here, if its relative paths start in `directory`.
-RaftSource seen_from_here(const SavedVerdict& saved, const fs::path& directory) {
+RaftSource seen_from_here(const scenarios::SavedVerdict& saved, const fs::path& directory) {
     RaftSource source = saved.source;
     for (std::string* path : {&source.file, &source.checkout}) {
         const bool is_needed = std::ranges::contains(saved.raft_files, *path);
@@ -54,7 +54,7 @@ Diagnostic other_raft_error(const FailureFile& file) {
 // Opens the project's Raft, unless the failure is clearly another one's. A pass would then suggest
 // that the other Raft is fixed.
 std::vector<Diagnostic> open_project_for(const FailureFile& file, Parsed parsed,
-                                         SimulationOptions& options) {
+                                         campaign::SimulationOptions& options) {
     if (parsed.has("project")) return open_chosen_raft(parsed, options);
     // A trace, or the folder of a kit's unit test, has only the name of its Raft.
     const bool has_source = !file.saved.source.is_empty();
@@ -67,7 +67,7 @@ std::vector<Diagnostic> open_project_for(const FailureFile& file, Parsed parsed,
         !file.saved.source.version.empty())
         parsed.options.try_emplace("raft-version", file.saved.source.version, false);
     if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
-    if (!has_source && !has_same_name(file.saved.raft, options.raft()))
+    if (!has_source && !campaign::has_same_name(file.saved.raft, options.raft()))
         return {other_raft_error(file)};
     return {};
 }
@@ -88,17 +88,17 @@ bool vouches_for(const Project& project, const fs::path& old_version, const Fail
 // Puts the old version that the folder names beside the Raft, unless the command line names one. A
 // release, or a revision of the user's own repository, is no stranger's code, but a path may be.
 std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
-                                              SimulationOptions& options) {
+                                              campaign::SimulationOptions& options) {
     const std::string& name = file.saved.source.upgrade_from;
     if (name.empty() || !mixes_versions(file.scenario)) return {};
-    const Result<std::string> found = directory_of(file.saved, file.folder);
+    const Result<std::string> found = campaign::directory_of(file.saved, file.folder);
     const fs::path directory = found ? *found : ".";
     if (options.upgrade_from.empty()) {
         std::error_code ignored;
         const bool is_there = fs::exists(directory / name, ignored);
         options.upgrade_from = is_there ? (directory / name).lexically_normal().string() : name;
         const bool may_run =
-            !names_raft(parsed) &&
+            !campaign::names_raft(parsed) &&
             (trusts_folders() ||
              (options.project && vouches_for(*options.project, options.upgrade_from, file)));
         if (!may_run && fs::exists(options.upgrade_from, ignored))
@@ -110,21 +110,21 @@ std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Par
     }
     if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
     // The project in `directory` would build the old version with its own command.
-    return add_old_version(options, trusts_folders() ? directory : ".");
+    return campaign::add_old_version(options, trusts_folders() ? directory : ".");
 }
 
 }  // namespace
 
 std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& parsed,
-                                      SimulationOptions& options) {
+                                      campaign::SimulationOptions& options) {
     if (path_of_failure(file).empty()) return {};  // a scenario names no Raft
-    if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
-    if (!names_raft(parsed) && options.project != nullptr) {
+    if (mixes_versions(file.scenario)) rafts::Guest::keep_versions_apart();
+    if (!campaign::names_raft(parsed) && options.project != nullptr) {
         if (auto errors = open_project_for(file, parsed, options); !errors.empty()) return errors;
-    } else if (!names_raft(parsed) && !file.saved.raft.empty()) {
-        if (!names_library(file.saved.source.file))
-            if (const auto error = option_without_library(parsed)) return {*error};
-        const auto guest = open_saved_raft(file, build_request_of(parsed), options.terms);
+    } else if (!campaign::names_raft(parsed) && !file.saved.raft.empty()) {
+        if (!rafts::names_library(file.saved.source.file))
+            if (const auto error = campaign::option_without_library(parsed)) return {*error};
+        const auto guest = open_saved_raft(file, campaign::build_request_of(parsed), options.terms);
         if (!guest) return guest.errors();
         options.guest = *guest;
         options.has_opened_raft = true;
@@ -133,24 +133,25 @@ std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& par
 }
 
 bool names_raft_of(const Project& project, const FailureFile& file) {
-    const SavedVerdict& saved = file.saved;
-    if (is_raft_of(project, seen_from_here(saved, project.path_of(".")))) return true;
-    const Result<std::string> directory = directory_of(saved, file.folder);
-    return directory && is_raft_of(project, seen_from_here(saved, *directory));
+    const scenarios::SavedVerdict& saved = file.saved;
+    if (campaign::is_raft_of(project, seen_from_here(saved, project.path_of(".")))) return true;
+    const Result<std::string> directory = campaign::directory_of(saved, file.folder);
+    return directory && campaign::is_raft_of(project, seen_from_here(saved, *directory));
 }
 
-Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const BuildRequest& request,
-                                               Guest::Terms terms) {
-    SavedVerdict saved = file.saved;
+Result<std::shared_ptr<rafts::Guest>> open_saved_raft(const FailureFile& file,
+                                                      const rafts::BuildRequest& request,
+                                                      rafts::Guest::Terms terms) {
+    scenarios::SavedVerdict saved = file.saved;
     if (saved.source.is_empty()) {
-        Diagnostic error = unnamed_raft_error(path_of_failure(file), file.saved.raft);
+        Diagnostic error = campaign::unnamed_raft_error(path_of_failure(file), file.saved.raft);
         if (!file.saved.test_command.empty())
             error.message += ", or run " + file.saved.test_command;
         return error;
     }
     const bool is_requested = !request.version.empty() || !request.checkout.empty();
     if (is_requested) std::erase(saved.raft_files, std::exchange(saved.source.checkout, ""));
-    const Result<std::string> directory = directory_of(saved, file.folder);
+    const Result<std::string> directory = campaign::directory_of(saved, file.folder);
     if (!directory) return directory.errors();
     RaftSource source = seen_from_here(saved, *directory);
     source.upgrade_from.clear();  // it gets a line of its own
@@ -164,7 +165,7 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Bu
                                               "project's; to run it{}, add {}",
                                               place, words));
     print_err("using the folder's Raft{}: {}\n", place, words);
-    return open_raft_at(source, terms, *directory);
+    return campaign::open_raft_at(source, terms, *directory);
 }
 
 }  // namespace whitewater::tools

@@ -12,14 +12,15 @@ namespace whitewater::tools {
 
 // Opens the Raft for the failure, with the old version that it upgrades from, if any.
 std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& parsed,
-                                      SimulationOptions& options);
+                                      campaign::SimulationOptions& options);
 
 // Returns true if the folder names the project's Raft, here or in another clone.
 bool names_raft_of(const scenarios::Project& project, const FailureFile& file);
 
 // Opens the Raft that the folder names, with the version or checkout of `request`, if any. If that
 // Raft may not run, the error has the options that name it.
-Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const BuildRequest& request,
-                                               Guest::Terms terms);
+Result<std::shared_ptr<rafts::Guest>> open_saved_raft(const FailureFile& file,
+                                                      const rafts::BuildRequest& request,
+                                                      rafts::Guest::Terms terms);
 
 }  // namespace whitewater::tools

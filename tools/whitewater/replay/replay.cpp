@@ -44,7 +44,7 @@ std::string name_with_exit(const std::string& id, const std::string& exit_path) 
 
 class Replay {
   public:
-    Replay(const FailureFile& found, const FailureFile& shrunk, RunCommandOptions options,
+    Replay(const FailureFile& found, const FailureFile& shrunk, campaign::RunCommandOptions options,
            ReplayedRaft raft)
         : failure_(found), shrunk_(shrunk), options_(std::move(options)), raft_(raft) {}
 
@@ -55,34 +55,34 @@ class Replay {
         RunResult result;
         const bool is_shrunk = !failure_.saved.is_of_property() && choose_run(shown, result);
         if (failure_.saved.is_of_property()) result = result_for_property(shown);
-        if (!is_interrupted()) {
+        if (!host::is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
             const auto errors = is_shrunk
                                     ? print_drift(shrunk_, shown, result)
                                     : print_drift(failure_, options_.scenarios.front(), result);
-            if (!errors.empty()) return report_errors(errors);
+            if (!errors.empty()) return host::report_errors(errors);
             print_wrapped(remark_);
         }
-        const Plan plan = plan_of(options_, {shown});
-        Summary summary(plan);
-        if (is_interrupted()) {
+        const campaign::Plan plan = campaign::plan_of(options_, {shown});
+        campaign::Summary summary(plan);
+        if (host::is_interrupted()) {
             summary.note_early_end(Verdict::interrupted, "replay it again");
         } else {
-            const Seeds seed{result.seed, result.seed};
+            const campaign::Seeds seed{result.seed, result.seed};
             std::string command = failure_.is_trace
-                                      ? command_to_replay(options_, failure_.trace_file)
-                                      : command_to_run(options_, shown.source.file, seed);
+                                      ? campaign::command_to_replay(options_, failure_.trace_file)
+                                      : campaign::command_to_run(options_, shown.source.file, seed);
             if (failure_.saved.is_of_property()) command = printable(failure_.saved.test_command);
             show(shown, result, command);
-            RunRecord record = record_of({result.seed}, {result});
+            campaign::RunRecord record = campaign::record_of({result.seed}, {result});
             if (record.has_failed())
                 record.failures = {
                     {.run = record.run, .finding = result.findings[0], .command = command}};
             summary.add(record);
             if (objection_) summary.add_problem(*objection_);
         }
-        Digest digest = summary.without_printed(summary.digest());
+        campaign::Digest digest = summary.without_printed(summary.digest());
         digest.next = next_command_;
         print_digest(digest, options_);
         return summary.finish();
@@ -97,20 +97,21 @@ class Replay {
         std::optional<RunResult> shrunk_result;
         // Without a shrunk run, `shrunk_` stands for the original, too.
         if (shrunk_.trace_file != failure_.trace_file)
-            shrunk_result = result_in_new_process(shrunk, options_);
+            shrunk_result = campaign::result_in_new_process(shrunk, options_);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step();
         if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
-            result = result_in_new_process(shown, options_);
+            result = campaign::result_in_new_process(shown, options_);
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
             if (seems_gone && !failure_.saved.finding.id.empty())
                 try_other_scenarios(shown, result);
             if (!has_saved_failure(result) && forget_undeclared()) {
-                result = result_in_new_process(shown, options_);
-                if (shrunk_result) shrunk_result = result_in_new_process(shrunk, options_);
+                result = campaign::result_in_new_process(shown, options_);
+                if (shrunk_result)
+                    shrunk_result = campaign::result_in_new_process(shrunk, options_);
             }
             if (is_gone_ && result.verdict == Verdict::vacuous) count_as_passed(result);
             if (!shrunk_result) return false;
@@ -133,7 +134,7 @@ class Replay {
 
     // We lack the test's code. But a run with the same fingerprint shows that code the same things.
     RunResult result_for_property(const Scenario& scenario) {
-        RunResult result = result_in_new_process(scenario, options_);
+        RunResult result = campaign::result_in_new_process(scenario, options_);
         if (was_interrupted(result)) return result;
         if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
             remark_ = "this run is identical to the one in which the test's property failed\n";
@@ -151,7 +152,7 @@ class Replay {
     // Returns true if the run fails with the saved finding, or has the one with which that failure
     // began. The latter counts even if a worse failure sets the verdict.
     bool has_saved_failure(const RunResult& result) const {
-        const SavedVerdict& saved = failure_.saved;
+        const scenarios::SavedVerdict& saved = failure_.saved;
         const auto is_symptom = [&saved](const scenarios::Finding& finding) {
             return saved.symptom.empty() ? finding.is_stored_as(saved.finding.id)
                                          : finding.id == saved.symptom;
@@ -218,7 +219,7 @@ class Replay {
     std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario,
                                         const RunResult& result) {
         if (saved.trace_file.empty()) return {};
-        const Result<sim::Trace> recorded = load_trace(saved.trace_file);
+        const Result<sim::Trace> recorded = host::load_trace(saved.trace_file);
         if (!recorded) return recorded.errors();
         const sim::Seq event = saved.saved.finding.event;
         const sim::Trace& trace = *recorded;
@@ -307,15 +308,15 @@ class Replay {
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
         // RunFiles finds a scenario by its index, so make the chosen one number 0.
-        RunCommandOptions single_run = options_;
+        campaign::RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
-        RunFiles files(single_run);
+        campaign::RunFiles files(single_run);
         files.print_needed_faults();
         // Only the saved trace has the test's finding.
         if (failure_.saved.is_of_property() && has_saved_failure(result))
-            if (Result<Bytes> trace = read_file(failure_.trace_file))
+            if (Result<Bytes> trace = host::read_file(failure_.trace_file))
                 files.keep({result.seed, 0}, std::move(*trace));
-        RunResult printed = options_.verbose ? result : without_verbose_details(result);
+        RunResult printed = options_.verbose ? result : campaign::without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
         if (has_failed && result.findings.front().aliases.signature == failure_.saved.finding.id)
@@ -335,32 +336,33 @@ class Replay {
         else if (is_another && !failure_.saved.finding.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.finding.id);
         if (has_failed && options_.verbose && !options_.explain && !failure_.saved.is_of_property())
-            next_command_ = advice_to_explain;
+            next_command_ = campaign::advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
         // print_failure() has already explained a failed run.
         if (!has_failed) files.explain({result.seed, 0});
         flush_output();  // before the next messages on standard error
-        if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);
+        if (files.are_wanted())
+            files.write(0, result, command, campaign::RunFiles::Rank::the_only_one);
     }
 
     const FailureFile& failure_;
     const FailureFile& shrunk_;
-    RunCommandOptions options_;
+    campaign::RunCommandOptions options_;
     ReplayedRaft raft_;
     bool is_gone_ = false;
     std::optional<scenarios::Finding> objection_;  // why a run that passes settles nothing
     std::string remark_;  // says whether other scenarios or seeds still fail
-    PoolExecutor executor_{options_, [] {}};
+    campaign::PoolExecutor executor_{options_, [] {}};
     std::string next_command_;  // the command to suggest after a failure
 };
 
 }  // namespace
 
-std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
+std::vector<Diagnostic> add_other_scenarios(const scenarios::FailureFolder& folder,
                                             const std::vector<std::string>& setup,
                                             std::vector<Scenario>& forms) {
-    for (const char* name : {failure_files::plain, failure_files::shrunk}) {
+    for (const char* name : {scenarios::failure_files::plain, scenarios::failure_files::shrunk}) {
         if (!folder.has(name)) continue;
         Result<FailureFile> form = read_failure(folder.file(name), setup, std::nullopt);
         if (!form) return form.errors();
@@ -372,8 +374,8 @@ std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
     return {};
 }
 
-int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
-           ReplayedRaft raft) {
+int replay(const FailureFile& found, const FailureFile& shrunk,
+           const campaign::RunCommandOptions& options, ReplayedRaft raft) {
     return Replay(found, shrunk, options, raft).run();
 }
 

@@ -31,7 +31,7 @@ constexpr std::uint64_t seeds_at_once = 64;
 
 // A trace holds its scenario and its seed.
 Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
-                                    const std::optional<Seeds>& seeds) {
+                                    const std::optional<campaign::Seeds>& seeds) {
     const Result<sim::Trace> trace = sim::read_trace(bytes, file);
     if (!trace) return trace.errors();
     if (seeds) return about("--seed", "a trace has its own seed; name the scenario file instead");
@@ -50,20 +50,22 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     return failure;
 }
 
-Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
-                                     const std::optional<Seeds>& seeds) {
+Result<FailureFile> read_from_folder(const scenarios::FailureFolder& folder, const Words& setup,
+                                     const std::optional<campaign::Seeds>& seeds) {
     if (const std::string lacking = folder.lack(); !lacking.empty())
         return about(folder.path(), lacking);
-    if (!folder.has(failure_files::verdict))
+    if (!folder.has(scenarios::failure_files::verdict))
         return about(folder.path(),
                      "this is not a failure folder; a search saves those in failures/");
-    const Result<SavedVerdict> saved = read_verdict(folder);
+    const Result<scenarios::SavedVerdict> saved = campaign::read_verdict(folder);
     if (!saved) return saved.errors();
-    Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
+    Result<FailureFile> failure =
+        read_failure(folder.file(scenarios::failure_files::scenario), setup, seeds);
     if (!failure) return failure;
     failure->saved = *saved;
     failure->folder = folder.path();
-    if (folder.has(failure_files::trace)) failure->trace_file = folder.file(failure_files::trace);
+    if (folder.has(scenarios::failure_files::trace))
+        failure->trace_file = folder.file(scenarios::failure_files::trace);
     return failure;
 }
 
@@ -77,14 +79,14 @@ bool has_failed(const Scenario& scenario, const RunResult& result) {
 }  // namespace
 
 Result<FailureFile> read_failure(const std::string& word, const Words& setup,
-                                 const std::optional<Seeds>& seeds) {
+                                 const std::optional<campaign::Seeds>& seeds) {
     if (std::error_code none; std::filesystem::is_directory(word, none))
-        return read_from_folder(FailureFolder(word), setup, seeds);
-    const Result<std::vector<ScenarioFile>> files = find_scenarios({word});
+        return read_from_folder(scenarios::FailureFolder(word), setup, seeds);
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({word});
     if (!files) return files.errors();
     if (files->size() != 1) return about(word, "name one scenario at a time");
-    const ScenarioFile& file = files->front();
-    const Result<Bytes> bytes = read_input(file.path);
+    const host::ScenarioFile& file = files->front();
+    const Result<Bytes> bytes = host::read_input(file.path);
     if (!bytes) return bytes.errors();
     const bool is_trace = tools::is_trace(*bytes);
     Result<FailureFile> failure = FailureFile{};
@@ -92,8 +94,9 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
         failure = read_from_trace(*bytes, file.name, seeds);
     } else if (Result<Scenario> parsed = scenarios::parse_with_hints(as_text(*bytes), file.name)) {
         for (const Diagnostic& warning : warnings_about(*parsed))
-            if (!FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete())
-                print_diagnostic(warning);
+            if (!scenarios::FailureFolder(std::filesystem::path(file.path).parent_path())
+                     .is_complete())
+                host::print_diagnostic(warning);
         failure.value().scenario = std::move(*parsed);
     } else {
         return parsed.errors();
@@ -101,30 +104,31 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     if (!failure) return failure;
     Scenario& scenario = failure->scenario;
     scenario.source.is_of_failure =
-        is_trace || FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
+        is_trace ||
+        scenarios::FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
     if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
-    if (!is_trace) failure->seeds = seeds.value_or(own_seeds(scenario));
+    if (!is_trace) failure->seeds = seeds.value_or(campaign::own_seeds(scenario));
     return failure;
 }
 
 Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
-    const FailureFolder folder(found.folder);
-    if (found.folder.empty() || !folder.has(failure_files::shrunk) ||
-        !folder.has(failure_files::shrunk_trace))
+    const scenarios::FailureFolder folder(found.folder);
+    if (found.folder.empty() || !folder.has(scenarios::failure_files::shrunk) ||
+        !folder.has(scenarios::failure_files::shrunk_trace))
         return found;
     Result<FailureFile> shrunk =
-        read_failure(folder.file(failure_files::shrunk), setup, std::nullopt);
+        read_failure(folder.file(scenarios::failure_files::shrunk), setup, std::nullopt);
     if (!shrunk) return shrunk;
     shrunk->saved = found.saved;
     shrunk->saved.finding.event = 0;
     shrunk->folder = found.folder;
-    shrunk->trace_file = folder.file(failure_files::shrunk_trace);
+    shrunk->trace_file = folder.file(scenarios::failure_files::shrunk_trace);
     return shrunk;
 }
 
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
-                                        SimulationOptions& options) {
+                                        campaign::SimulationOptions& options) {
     options.terms.add(file.saved.raft_flags);
     options.failure_saved_by = file.saved.saved_by;
     if (const auto errors = open_raft_for(file, parsed, options); !errors.empty())
@@ -160,16 +164,16 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
     const std::string& name = file.scenario.source.file;
     if (file.seeds.first != file.seeds.last)
         print_err("{}: no run of {} fails, so there is nothing to shrink\n", name,
-                  tools::to_text(file.seeds));
+                  campaign::to_text(file.seeds));
     else if (last && last->verdict != Verdict::passed)
-        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, tools::to_text(file.seeds),
+        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, campaign::to_text(file.seeds),
                   name_of(last->verdict), last->findings.front().sentence);
     else if (last && !last->advice.empty())
         print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name,
-                  tools::to_text(file.seeds), last->advice.front().id);
+                  campaign::to_text(file.seeds), last->advice.front().id);
     else
         print_err("{}: {} passes, so there is nothing to shrink\n", name,
-                  tools::to_text(file.seeds));
+                  campaign::to_text(file.seeds));
     return std::nullopt;
 }
 

@@ -10,6 +10,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 
@@ -17,16 +18,16 @@ namespace whitewater::tools {
 // failed run.
 struct FailureFile {
     scenarios::Scenario scenario;
-    Seeds seeds;
-    SavedVerdict saved;      // as far as it is known
-    std::string trace_file;  // empty if there is none
-    bool is_trace = false;   // so the scenario's own file may differ, or be missing
-    std::string folder{};    // empty: it is a file
+    campaign::Seeds seeds;
+    scenarios::SavedVerdict saved;  // as far as it is known
+    std::string trace_file;         // empty if there is none
+    bool is_trace = false;          // so the scenario's own file may differ, or be missing
+    std::string folder{};           // empty: it is a file
 };
 
 // `seeds` are those of the command line, if any.
 Result<FailureFile> read_failure(const std::string& word, const Words& setup,
-                                 const std::optional<Seeds>& seeds);
+                                 const std::optional<campaign::Seeds>& seeds);
 
 // Returns the shrunk run of a folder that read_failure() has read. Returns `found` itself if that
 // is a file, or if the folder has no trace of a shrunk run.
@@ -35,7 +36,7 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup);
 // Adds the options with which the run failed, and opens the Raft for it. Call it before
 // choose_raft().
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
-                                        SimulationOptions& options);
+                                        campaign::SimulationOptions& options);
 
 // Returns the scenario with the first seed that fails, or prints why there is nothing to shrink.
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,

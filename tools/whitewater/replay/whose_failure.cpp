@@ -26,9 +26,9 @@ namespace {
 
 // Finds out whether `options.base`, the version to compare with, has the failure, too. It may use
 // `budgets` times the events that `test` has for all its comparisons.
-Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
-                        const SimulationOptions& options, std::uint64_t budgets) {
-    const scenarios::RunResult result = result_in_new_process(original, options);
+Suspect compare_failure(const scenarios::SavedVerdict& saved, const Scenario& original,
+                        const campaign::SimulationOptions& options, std::uint64_t budgets) {
+    const scenarios::RunResult result = campaign::result_in_new_process(original, options);
     // Compare by the symptom, the ID with which the failure began, if the folder has saved one.
     Suspect suspect{.id = saved.symptom.empty() ? saved.finding.id : saved.symptom,
                     .events = result.figures.records};
@@ -39,18 +39,20 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
     }
     // If the original run no longer has the failure, it was probably fixed. Then many seeds would
     // show nothing, so use only a small budget.
-    const std::uint64_t events = events_to_compare(*options.guest);
+    const std::uint64_t events = campaign::events_to_compare(*options.guest);
     const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
     ProgressLine line;
-    const auto original_of = [&](const RunId&) { return OriginalRun{original, options}; };
+    const auto original_of = [&](const scenarios::RunId&) {
+        return campaign::OriginalRun{original, options};
+    };
     // The comparison needs the trials, whose callback needs the comparison, so it is made last.
     std::optional<scenarios::VersionComparison> comparison;
     const auto show_progress = [&] {
         const double done = std::min(1.0, fraction_of(comparison->events_spent(), budget));
         line.show(fmt::format("comparing, {:.0f}%", 100 * done));
     };
-    Trials change(options.guest, original_of, options, show_progress);
-    Trials base(options.base, original_of, options, show_progress);
+    campaign::Trials change(options.guest, original_of, options, show_progress);
+    campaign::Trials base(options.base, original_of, options, show_progress);
     comparison.emplace(change, base, budget);
     comparison->add({&suspect});
     comparison->decide_rest();
@@ -59,21 +61,22 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
 }
 
 // Opens the Raft that had the failure, if it may run.
-Result<std::shared_ptr<Guest>> open_failed_raft(const FailureFile& failure, Guest::Terms terms) {
-    const Result<Project> project = project_here();
+Result<std::shared_ptr<rafts::Guest>> open_failed_raft(const FailureFile& failure,
+                                                       rafts::Guest::Terms terms) {
+    const Result<Project> project = campaign::project_here();
     const scenarios::RaftSource& source = failure.saved.source;
     if (!project || source.is_empty() || is_bundled_release(source) ||
         !names_raft_of(*project, failure))
         return open_saved_raft(failure, {}, terms);
-    if (const auto done = build_project(*project); !done) return done.errors();
-    return open_raft_of(*project, terms);
+    if (const auto done = campaign::build_project(*project); !done) return done.errors();
+    return campaign::open_raft_of(*project, terms);
 }
 
 }  // namespace
 
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
-                   const SimulationOptions& options) {
-    const SavedVerdict& saved = failure.saved;
+                   const campaign::SimulationOptions& options) {
+    const scenarios::SavedVerdict& saved = failure.saved;
     if (options.guest == nullptr || saved.raft == options.raft()) return false;
     const scenarios::RaftSource& source = saved.source;
     // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
@@ -81,25 +84,25 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
     if (!saved.raft.empty() && source.is_empty()) return false;
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
     if (is_by_project && !source.file.starts_with('@'))
-        return !has_same_name(saved.raft, options.raft());
-    const BuildRequest request = build_request_of(parsed);
-    const bool is_chosen = names_raft(parsed) || is_by_project;
+        return !campaign::has_same_name(saved.raft, options.raft());
+    const rafts::BuildRequest request = campaign::build_request_of(parsed);
+    const bool is_chosen = campaign::names_raft(parsed) || is_by_project;
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
-    return !is_raft_of(project_for_raft(source), options.guest->source());
+    return !campaign::is_raft_of(campaign::project_for_raft(source), options.guest->source());
 }
 
 // Compares the Raft of `options`, as the base, with the one that had the failure.
 OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
-                                       const SimulationOptions& options) {
+                                       const campaign::SimulationOptions& options) {
     using scenarios::Attribution;
-    Result<std::shared_ptr<Guest>> failed_raft = open_failed_raft(failure, options.terms);
+    Result<std::shared_ptr<rafts::Guest>> failed_raft = open_failed_raft(failure, options.terms);
     if (failed_raft) failed_raft = failed_raft.value()->upgraded_like(*options.guest);
     if (!failed_raft)
         return {Attribution::unattributed,
                 "Different timing may just hide it. To compare the two, replay the folder with its "
                 "own Raft, and name this one with --base."};
     // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.
-    SimulationOptions both = options;
+    campaign::SimulationOptions both = options;
     both.base = std::exchange(both.guest, *failed_raft);
     const Suspect suspect = compare_failure(failure.saved, original, both, /*budgets=*/1);
     return {suspect.attribution, evidence_for(suspect, "the folder's Raft", "this one")};
@@ -108,14 +111,16 @@ OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure, const Scenari
 // Opens the version that `base` names, and prints whether it has the failure, too, with the
 // evidence. For a new failure, it adds the first call that the two versions answer differently.
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
-                                              const Scenario& original, SimulationOptions options) {
+                                              const Scenario& original,
+                                              campaign::SimulationOptions options) {
     // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
     // its whole budget of events on that failure, so this needs a larger one.
     constexpr std::uint64_t budgets = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
-    const Project project = project_of(source).value_or(project_for_raft(source));
-    const Result<Base> opened = open_base(base, project, options);
+    const Project project =
+        campaign::project_of(source).value_or(campaign::project_for_raft(source));
+    const Result<campaign::Base> opened = campaign::open_base(base, project, options);
     if (!opened) return opened.errors();
     options.base = opened->guest;
     print_err("comparing with the base {}\n", opened->title);
@@ -126,8 +131,8 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     print_wrapped(printable_lines(fmt::format(
         "{}\n  {}\n", verdicts[std::to_underlying(suspect.attribution)], evidence_for(suspect))));
     if (suspect.attribution != scenarios::Attribution::is_new) return {};
-    const scenarios::RunResult result = result_in_new_process(original, options);
-    if (const auto difference = first_difference_in(original, result, options))
+    const scenarios::RunResult result = campaign::result_in_new_process(original, options);
+    if (const auto difference = campaign::first_difference_in(original, result, options))
         print_lines("the first difference in the original run:\n" + difference->lines + "\n");
     return {};
 }

@@ -13,7 +13,7 @@ namespace whitewater::tools {
 // Returns true if the options name another Raft than the one that had the failure. The same file or
 // checkout after an edit doesn't count as another.
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
-                   const SimulationOptions& options);
+                   const campaign::SimulationOptions& options);
 
 struct OtherRaftVerdict {
     // `is_new`: only the folder's Raft has the failure. `old`: the other one has it, too.
@@ -23,13 +23,13 @@ struct OtherRaftVerdict {
 // Compares the Raft of the options with that of the failure's folder, if the latter may run.
 OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure,
                                        const scenarios::Scenario& original,
-                                       const SimulationOptions& options);
+                                       const campaign::SimulationOptions& options);
 
 // Prints whether the failure is new, or whether the version that `base` names has it, too. For a
 // new one, it adds the first call in which the versions differ. Returns the errors from opening
 // that version.
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const scenarios::Scenario& original,
-                                              SimulationOptions options);
+                                              campaign::SimulationOptions options);
 
 }  // namespace whitewater::tools

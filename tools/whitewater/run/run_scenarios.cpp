@@ -36,33 +36,34 @@ RunResult without_skipped(RunResult result) {
 }
 
 // Returns true if the terminal already shows all that the entry would say.
-bool has_no_news(const ListedFailure& failure) {
+bool has_no_news(const campaign::ListedFailure& failure) {
     return failure.was_printed && failure.folder.empty() && failure.notes.empty() &&
            failure.resembles.empty();
 }
 
 // Returns the plan with all options, which the summary's command for a vacuous scenario needs.
-Plan plan_with_options(const RunCommandOptions& options) {
-    Plan plan = plan_of(options, options.scenarios);
+campaign::Plan plan_with_options(const campaign::RunCommandOptions& options) {
+    campaign::Plan plan = campaign::plan_of(options, options.scenarios);
     plan.options = options;
     return plan;
 }
 
-class Runner final : RunSource {
+class Runner final : campaign::RunSource {
   public:
-    explicit Runner(const RunCommandOptions& options) : options_(options) {}
+    explicit Runner(const campaign::RunCommandOptions& options) : options_(options) {}
 
     // Runs all seeds of all scenarios, shrinks the saved failures, prints the summary, and returns
     // the exit code.
     int run_all() {
         announce();
-        if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_.times());
+        if (!options_.scenarios.empty())
+            campaign::run_campaign(campaign(), options_, summary_.times());
         flush_output();
         while (store_.unshrunk() > 0 && !options_.is_interrupted()) store_.shrink_most_severe();
         if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish();
-        const Digest digest = summary_.digest();
+        const campaign::Digest digest = summary_.digest();
         write_summary_files(completed(digest), options_);
         print_digest(completed(prints_runs() ? summary_.without_printed(digest) : digest),
                      options_);
@@ -79,10 +80,12 @@ class Runner final : RunSource {
         return has_none ? "" : scenarios::failure_in(options_.out_folder, finding.id).path();
     }
 
-    OriginalRun original(const RunId& run) const override { return {scenario_of(run), options_}; }
+    campaign::OriginalRun original(const scenarios::RunId& run) const override {
+        return {scenario_of(run), options_};
+    }
 
     // Returns the summary with a note on --twice and, with --verbose, a command to try next.
-    Digest completed(Digest digest) const {
+    campaign::Digest completed(campaign::Digest digest) const {
         if (prints_runs()) digest.next = options_.verbose ? next_command_ : "";
         // With several scenarios, a failure may have scrolled away, so the summary lists it again.
         if (options_.scenarios.size() == 1 && !options_.verbose)
@@ -104,23 +107,25 @@ class Runner final : RunSource {
         return !options_.quiet && (options_.verbose || options_.scenarios.size() == 1);
     }
     RunResult to_print(const RunResult& result) const {
-        if (!options_.verbose) return without_verbose_details(result);
+        if (!options_.verbose) return campaign::without_verbose_details(result);
         return has_many_runs() ? without_skipped(result) : result;
     }
 
     // Returns the request for all seeds of each scenario, whose results go to take(). A single run
     // is recorded at once if its trace will be needed, which saves repeating it.
-    CampaignRequest campaign() {
-        std::vector<programs::SeedRange> work;
+    campaign::CampaignRequest campaign() {
+        std::vector<workers::SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
-        ScenarioTask task{run_options(options_), options_.twice};
+        campaign::ScenarioTask task{campaign::run_options(options_), options_.twice};
         task.is_recorded = !has_many_runs() && (files_.are_wanted() || options_.explain);
         task.reach = scenarios::SeparationScope::as_run;
-        CampaignRequest request{
-            work, task_of(options_.scenarios, task),
-            [this](const RunId& run) { return scenario_of(run); },
-            [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
+        campaign::CampaignRequest request{
+            work, campaign::task_of(options_.scenarios, task),
+            [this](const scenarios::RunId& run) { return scenario_of(run); },
+            [this](const scenarios::RunId&, campaign::ScenarioAnswer answer) {
+                return take(std::move(answer));
+            },
             [this](const Activity& activity) {
                 show_progress(fmt::format("seed {}, {} simulated, {} events, {}", activity.seed,
                                           to_text(activity.now), activity.steps, name()));
@@ -130,13 +135,13 @@ class Runner final : RunSource {
         return request;
     }
 
-    Scenario scenario_of(const RunId& run) const {
+    Scenario scenario_of(const scenarios::RunId& run) const {
         Scenario seeded = options_.scenarios[run.scenario];
         seeded.setup.seed = run.seed;
         return seeded;
     }
-    Seeds seeds_of(std::size_t index) const {
-        return options_.seeds.value_or(own_seeds(options_.scenarios[index]));
+    campaign::Seeds seeds_of(std::size_t index) const {
+        return options_.seeds.value_or(campaign::own_seeds(options_.scenarios[index]));
     }
     bool has_many_runs() const {
         return seeds_of(0).first != seeds_of(0).last || options_.scenarios.size() > 1;
@@ -145,7 +150,7 @@ class Runner final : RunSource {
     // The next functions describe the scenario whose runs are being printed.
     const Scenario& scenario() const { return options_.scenarios[current_]; }
     const std::string& name() const { return scenario().source.file; }
-    Seeds seeds() const { return seeds_of(current_); }
+    campaign::Seeds seeds() const { return seeds_of(current_); }
     const scenarios::Tally& tally() const { return summary_.tally(current_); }
     // With `--seed N`, a violation counts as a failure even if the scenario expects it.
     bool expects_violation() const {
@@ -170,7 +175,7 @@ class Runner final : RunSource {
 
     // Handles the result of the next run, and returns how to go on. After a scenario's last run, it
     // prints that scenario's conclusion.
-    AfterRun take(ScenarioAnswer answer) {
+    campaign::AfterRun take(campaign::ScenarioAnswer answer) {
         const RunResult& result = answer.result;
         const bool is_interrupted = result.verdict == Verdict::interrupted;
         const bool is_recorded = !answer.trace.empty();
@@ -178,7 +183,7 @@ class Runner final : RunSource {
         // Without a trace, write_files() would have to repeat the run that the user has just
         // stopped.
         if (!has_many_runs() && (is_recorded || !is_interrupted))
-            write_files(result, RunFiles::Rank::the_only_one);
+            write_files(result, campaign::RunFiles::Rank::the_only_one);
         if (is_interrupted && options_.json) print_json(result);
         if (is_interrupted) return interrupt(result);
         count(answer);
@@ -186,32 +191,32 @@ class Runner final : RunSource {
         const bool has_found_expected = first_expected_ && !options_.seeds;
         if (result.seed != seeds().last && !has_found_expected) {
             show_progress(name());
-            return AfterRun::run;
+            return campaign::AfterRun::run;
         }
         conclude(result);
         first_expected_.reset();
         ++current_;
         announce();
-        return AfterRun::scenario;
+        return campaign::AfterRun::scenario;
     }
 
     // After Ctrl-C, keeps the results so far and prints how to run the remaining seeds.
-    AfterRun interrupt(const RunResult& result) {
+    campaign::AfterRun interrupt(const RunResult& result) {
         progress_.clear();
         const std::string rest =
             fmt::format("continue with --seeds {}..{}", result.seed, seeds().last);
         print_err("interrupted; {}\n", rest);
         summary_.note_early_end(Verdict::interrupted, rest + " of " + name(), current_);
         conclude(result);
-        return AfterRun::nothing;
+        return campaign::AfterRun::nothing;
     }
 
     // Adds a run to the summary, and saves its new failures. Only the scenario's first failure with
     // each ID is printed in full, because many seeds may fail alike. It also notes the first run
     // that shows the violation which a `must violate` scenario expects.
-    void count(const ScenarioAnswer& answer) {
+    void count(const campaign::ScenarioAnswer& answer) {
         const RunResult& result = answer.result;
-        RunRecord record = record_of({result.seed, current_}, answer);
+        campaign::RunRecord record = campaign::record_of({result.seed, current_}, answer);
         if (expects_violation()) excuse_expected(scenario(), record.result);
         if (seeds().first != seeds().last) excuse_vacuous(record.result);
         // Ask before pipeline_.count(), which adds the ID to the tally.
@@ -223,17 +228,17 @@ class Runner final : RunSource {
         for (const scenarios::FailedRun& failed : saved) {
             // Announce the failure only if the run isn't printed below with all its findings.
             if (prints_only_summary() || (!has_new_id && !options_.json)) store_.announce(failed);
-            if (const FailureFolder folder(failed.folder); folder.is_complete())
-                print_err("wrote {}\n", folder.file(failure_files::report));
+            if (const scenarios::FailureFolder folder(failed.folder); folder.is_complete())
+                print_err("wrote {}\n", folder.file(scenarios::failure_files::report));
         }
         const auto upgrade = has_new_id ? verdict_on_upgrade(record) : std::nullopt;
         if (options_.json) print_json(result, upgrade);
         if (!first_expected_ && tally().exemptions.contains(scenarios::expected_violation)) {
             first_expected_ = result;
-            write_files(result, RunFiles::Rank::shows_the_bug);
+            write_files(result, campaign::RunFiles::Rank::shows_the_bug);
         }
         if (!has_new_id) return;
-        write_files(result, RunFiles::Rank::failed);
+        write_files(result, campaign::RunFiles::Rank::failed);
         if (next_command_.empty()) next_command_ = next_after(result);
         progress_.clear();
         if (!prints_runs()) return;
@@ -255,7 +260,7 @@ class Runner final : RunSource {
         print_wrapped(failure_lines(scenario(), to_print(result), {"", account}, files_.wording()));
     }
 
-    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(const RunRecord& record) {
+    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(const campaign::RunRecord& record) {
         if (record.failures.empty()) return std::nullopt;
         flush_output();  // the comparison may take a while
         scenarios::FailedRun failed = record.failures.front();
@@ -266,8 +271,9 @@ class Runner final : RunSource {
         return verdict;
     }
 
-    void write_files(const RunResult& result, RunFiles::Rank rank) {
-        const bool fits_campaign = has_many_runs() != (rank == RunFiles::Rank::the_only_one);
+    void write_files(const RunResult& result, campaign::RunFiles::Rank rank) {
+        const bool fits_campaign =
+            has_many_runs() != (rank == campaign::RunFiles::Rank::the_only_one);
         if (!fits_campaign || !files_.should_write(rank)) return;
         progress_.clear();
         files_.write(current_, result, reproduction(result), rank);
@@ -275,11 +281,13 @@ class Runner final : RunSource {
 
     // Returns the command to suggest after a failure: first --explain, and after that `shrink`.
     std::string next_after(const RunResult& failed) const {
-        if (!options_.explain) return advice_to_explain;
-        if (!can_shrink(failed.verdict) || options_.twice || depends_on_earlier_runs(failed))
+        if (!options_.explain) return campaign::advice_to_explain;
+        if (!campaign::can_shrink(failed.verdict) || options_.twice ||
+            campaign::depends_on_earlier_runs(failed))
             return {};
         const std::string words = reproduction(failed).substr(std::size("whitewater run"));
-        return next_step("find the shortest scenario that fails", "whitewater shrink " + words);
+        return campaign::next_step("find the shortest scenario that fails",
+                                   "whitewater shrink " + words);
     }
 
     // Prints the run as a line of JSON. Of many runs, --explain covers only those that didn't pass.
@@ -291,17 +299,17 @@ class Runner final : RunSource {
         explain::Explanation explanation;
         if (should_explain)
             if (const auto trace = files_.trace_to_explain({result.seed, current_}))
-                explanation = explanation_of(*trace);
+                explanation = campaign::explanation_of(*trace);
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
         const bool is_first_line = !std::exchange(has_printed_json_, true);
         const bool lists_left_out = is_first_line && !plan_.left_out.empty();
         if (!lists_left_out && !upgrade) return print_json_lines(line);
-        Json json = scenarios::parse_json(line);
+        scenarios::Json json = scenarios::parse_json(line);
         if (lists_left_out) json["not_applicable"] = exemptions_json(plan_.left_out);
         if (upgrade) json["belongs_to"] = name_of(upgrade->owner);
-        print_json_lines(json_line(json));
+        print_json_lines(scenarios::json_line(json));
     }
 
     // Prints the conclusion of the current scenario, after its `last` run. Several runs get a line
@@ -342,7 +350,7 @@ class Runner final : RunSource {
         print_out("{}{}  {}  {}{}{}: {} passed, {} failed{}\n", verdict,
                   unchecked_recovery(scenario()), name(), to_text(seeds()),
                   plan_.raft_title.empty() ? "" : "  ", plan_.raft_title, tally().passed,
-                  tally().failed, ended_by_known_text(tally()));
+                  tally().failed, campaign::ended_by_known_text(tally()));
         // The tally keeps each warning of an adapter, but any other only if all runs have it.
         for (const std::string& warning : tally().warnings)
             if (warning.starts_with(scenarios::adapter_warning_prefix))
@@ -363,7 +371,7 @@ class Runner final : RunSource {
 
     void conclude_unmet() {
         summary_.add_unmet_must_violate(current_, *scenario().setup.must,
-                                        command_to_run(options_, name(), seeds()));
+                                        campaign::command_to_run(options_, name(), seeds()));
         if (prints_runs()) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 
@@ -384,17 +392,19 @@ class Runner final : RunSource {
     }
     std::string reproduction(std::uint64_t seed, const scenarios::Finding& finding,
                              const std::set<std::string>& known) const {
-        return command_to_run(scenarios::with_known_ids<SimulationOptions>(options_, known), name(),
-                              depends_on_earlier_runs(finding) ? seeds() : Seeds{seed, seed});
+        return campaign::command_to_run(
+            scenarios::with_known_ids<campaign::SimulationOptions>(options_, known), name(),
+            campaign::depends_on_earlier_runs(finding) ? seeds() : campaign::Seeds{seed, seed});
     }
 
-    const RunCommandOptions& options_;
-    const Plan plan_ = plan_with_options(options_);
-    Pipeline pipeline_{plan_, *this, {.saving = {.has_causes = false}, .simulation = options_}};
-    FailureStore& store_ = pipeline_.store();
-    Summary& summary_ = pipeline_.summary();
+    const campaign::RunCommandOptions& options_;
+    const campaign::Plan plan_ = plan_with_options(options_);
+    campaign::Pipeline pipeline_{
+        plan_, *this, {.saving = {.has_causes = false}, .simulation = options_}};
+    campaign::FailureStore& store_ = pipeline_.store();
+    campaign::Summary& summary_ = pipeline_.summary();
     ProgressLine& progress_ = pipeline_.line();
-    RunFiles files_{options_};
+    campaign::RunFiles files_{options_};
     bool has_printed_json_ = false;
     std::size_t current_ = 0;
     // The current scenario's first run with the violation that it expects.
@@ -407,7 +417,7 @@ class Runner final : RunSource {
 
 }  // namespace
 
-int run_scenarios(const RunCommandOptions& options) {
+int run_scenarios(const campaign::RunCommandOptions& options) {
     return Runner(options).run_all();
 }
 

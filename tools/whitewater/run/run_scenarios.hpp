@@ -7,6 +7,6 @@ namespace whitewater::tools {
 
 // Runs every scenario with all its seeds, each run in a worker process. Returns the exit code of
 // the worst verdict. The output doesn't depend on the number of jobs.
-int run_scenarios(const RunCommandOptions& options);
+int run_scenarios(const campaign::RunCommandOptions& options);
 
 }  // namespace whitewater::tools

@@ -5,6 +5,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "scenarios/report/saved_explanation.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools {
 
@@ -34,13 +35,13 @@ std::string markdown_link(const std::string& link) {
     return is_address ? "<" + link + ">" : markdown_escaped(link);
 }
 
-std::string markdown_sentence(const SimilarBug& bug) {
+std::string markdown_sentence(const campaign::SimilarBug& bug) {
     return markdown_escaped(bug.words_before_link()) + " " + markdown_link(bug.link);
 }
 
 // Returns the loss, its cause, and the shrunk scenario. Without a saved run, there is only the
 // finding.
-std::string markdown_explanation(const ListedFailure& failure) {
+std::string markdown_explanation(const campaign::ListedFailure& failure) {
     constexpr std::size_t largest_scenario = 2'000;  // in bytes
     scenarios::SavedExplanation saved;
     if (!failure.folder.empty()) saved = explanation_in(scenarios::FailureFolder(failure.folder));
@@ -56,10 +57,11 @@ std::string markdown_explanation(const ListedFailure& failure) {
 // Returns the section for a failure that needs attention: what happened and why, what is known
 // about its cause, and how to repeat it. Its text may come from the Raft under test, so it is
 // escaped.
-std::string markdown_section(const ListedFailure& failure) {
-    std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
-                                   markdown_escaped(title_of(failure) + later_harm_text(failure)),
-                                   markdown_escaped(id_or_files_of(failure)));
+std::string markdown_section(const campaign::ListedFailure& failure) {
+    std::string text = fmt::format(
+        "\n### {}: {}\n\n**{}**", campaign::label_of(failure),
+        markdown_escaped(campaign::title_of(failure) + campaign::later_harm_text(failure)),
+        markdown_escaped(campaign::id_or_files_of(failure)));
     if (failure.runs > 0) text += ", " + failure.in_runs();
     if (!failure.first_run.empty()) text += ", " + markdown_escaped(failure.example_words());
     text += ": " + markdown_explanation(failure);
@@ -68,25 +70,26 @@ std::string markdown_section(const ListedFailure& failure) {
                 fenced("text", failure.first_difference, max_difference_bytes) + "\n";
     text += markdown_line(failure.reason);
     // facts_about() would give the similar bugs as plain text. They follow below, as Markdown.
-    ListedFailure without_links = failure;
+    campaign::ListedFailure without_links = failure;
     without_links.resembles.clear();
-    for (const std::string& fact : facts_about(without_links, Length::complete))
+    for (const std::string& fact : campaign::facts_about(without_links, campaign::Length::complete))
         text += "- " + markdown_escaped(fact) + "\n";
-    for (const SimilarBug& bug : failure.resembles) text += "- " + markdown_sentence(bug) + "\n";
+    for (const campaign::SimilarBug& bug : failure.resembles)
+        text += "- " + markdown_sentence(bug) + "\n";
     if (!failure.folder.empty()) text += markdown_line("Failure folder: " + failure.folder);
     text += markdown_line(failure.command);
     for (const std::string& note : failure.notes) text += markdown_line(note);
     return text;
 }
 
-std::string markdown_row(const ListedFailure& failure) {
+std::string markdown_row(const campaign::ListedFailure& failure) {
     std::string why = markdown_escaped(failure.reason);
     if (!failure.link.empty()) why += " " + markdown_link(failure.link);
     for (const std::string& note : failure.notes) why += " " + markdown_escaped(note);
-    for (const SimilarBug& bug : failure.resembles) why += " " + markdown_sentence(bug);
-    return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure),
-                       markdown_escaped(title_of(failure)),
-                       markdown_escaped(id_or_files_of(failure)), failure.runs, why);
+    for (const campaign::SimilarBug& bug : failure.resembles) why += " " + markdown_sentence(bug);
+    return fmt::format("| {} | {} | {} | {} | {} |\n", campaign::label_of(failure),
+                       markdown_escaped(campaign::title_of(failure)),
+                       markdown_escaped(campaign::id_or_files_of(failure)), failure.runs, why);
 }
 
 // Joins as many of the parts as fit, and counts the others.
@@ -107,29 +110,31 @@ std::string join_within_limit(const std::vector<std::string>& parts, std::size_t
 // gone, or fixed one a row of a table, and all old ones share a note. A pass should take only a few
 // lines, so there the known ones share a note, too. Each part has a limit, so that the whole fits
 // into a comment on GitHub.
-std::string to_markdown(const Digest& digest) {
-    using enum ListedFailure::Status;
+std::string to_markdown(const campaign::Digest& digest) {
+    using enum campaign::ListedFailure::Status;
     const bool has_passed = digest.verdict == scenarios::Verdict::passed;
-    const std::vector<ListedFailure> failures = once_for_each_run(digest.failures);
+    const std::vector<campaign::ListedFailure> failures =
+        campaign::once_for_each_run(digest.failures);
     std::vector<std::string> sections;
     std::vector<std::string> rows;
-    for (const ListedFailure& failure : failures) {
+    for (const campaign::ListedFailure& failure : failures) {
         if (failure.needs_attention())
             sections.push_back(markdown_section(failure));
         else if (failure.status != old && (failure.status != known || !has_passed))
             rows.push_back(markdown_row(failure));
     }
     std::vector<std::string> notes;
-    if (const std::string names = line_of_all(old, failures); !names.empty())
+    if (const std::string names = campaign::line_of_all(old, failures); !names.empty())
         notes.push_back(markdown_line("pre-existing (the base fails, too): " + names));
-    if (const std::string names = line_of_all(known, failures); has_passed && !names.empty())
+    if (const std::string names = campaign::line_of_all(known, failures);
+        has_passed && !names.empty())
         notes.push_back(markdown_line("known: " + names));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
-    for (const std::string& line : untried_lines(digest, Length::brief))
+    for (const std::string& line : campaign::untried_lines(digest, campaign::Length::brief))
         notes.push_back(markdown_line(line));
 
     std::string text =
-        fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(verdict_line(digest)),
+        fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(campaign::verdict_line(digest)),
                     markdown_escaped(digest.title));
     text += join_within_limit(sections, max_failures_bytes);
     if (!rows.empty())

@@ -12,6 +12,7 @@
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 
@@ -26,15 +27,16 @@ namespace {
 void append_to_step_summary(const std::string& file, const std::string& markdown) {
     constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
     std::error_code ignored;
-    const Result<Bytes> earlier =
-        std::filesystem::exists(file, ignored) ? read_file(file, limit) : Result<Bytes>(Bytes());
+    const Result<Bytes> earlier = std::filesystem::exists(file, ignored)
+                                      ? host::read_file(file, limit)
+                                      : Result<Bytes>(Bytes());
     if (!earlier)
         return print_unwritten("cannot add to " + file + ": " + earlier.errors().front().message);
     std::string text(as_text(*earlier));
     text += (text.empty() ? "" : "\n\n") + markdown;
     if (text.size() >= limit)
         return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");
-    write_file(file, text);
+    host::write_file(file, text);
 }
 
 }  // namespace
@@ -59,27 +61,28 @@ DigestOptions digest_options_in(const Parsed& parsed) {
             .junit_file = text_of(parsed, "junit")};
 }
 
-void write_summary_files(const Digest& digest, const DigestOptions& options) {
-    if (!options.junit_file.empty()) write_file(options.junit_file, to_junit(digest));
+void write_summary_files(const campaign::Digest& digest, const DigestOptions& options) {
+    if (!options.junit_file.empty()) host::write_file(options.junit_file, to_junit(digest));
     const std::string& file = options.markdown_file;
     if (file.empty()) return;
     const char* const step_summary = std::getenv("GITHUB_STEP_SUMMARY");
-    if (step_summary != nullptr && *step_summary != 0 && is_one_file(file, step_summary))
+    if (step_summary != nullptr && *step_summary != 0 && host::is_one_file(file, step_summary))
         append_to_step_summary(file, to_markdown(digest));
     else
-        write_file(file, to_markdown(digest));
+        host::write_file(file, to_markdown(digest));
 }
 
-void print_digest(Digest digest, const DigestOptions& options) {
+void print_digest(campaign::Digest digest, const DigestOptions& options) {
     digest.totals += options.ending;
     const int descriptor = options.json ? STDERR_FILENO : STDOUT_FILENO;
-    const Length length = options.verbose ? Length::complete : Length::brief;
-    const std::string text =
-        (has_colors(descriptor) ? "\n" : "") + to_text(digest, length, terminal_width(descriptor));
+    const campaign::Length length =
+        options.verbose ? campaign::Length::complete : campaign::Length::brief;
+    const std::string text = (has_colors(descriptor) ? "\n" : "") +
+                             to_text(digest, length, host::terminal_width(descriptor));
     (options.json ? print_err_wrapped : print_wrapped)(text);
 }
 
-void publish(const Digest& digest, const DigestOptions& options) {
+void publish(const campaign::Digest& digest, const DigestOptions& options) {
     write_summary_files(digest, options);
     print_digest(digest, options);
     if (options.json) print_json_lines(scenarios::json_line(to_json(digest)));

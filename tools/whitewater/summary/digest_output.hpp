@@ -5,9 +5,11 @@
 
 #include "tools/whitewater/support/options.hpp"
 
-namespace whitewater::tools {
-
+namespace whitewater::campaign {
 struct Digest;
+}
+
+namespace whitewater::tools {
 
 struct DigestOptions {
     bool verbose = false;
@@ -26,10 +28,10 @@ DigestOptions digest_options_in(const Parsed& parsed);
 
 // Writes the JUnit and Markdown files that the options name. The file that GITHUB_STEP_SUMMARY
 // names keeps what it has, because other commands of the step may have written to it.
-void write_summary_files(const Digest& digest, const DigestOptions& options);
+void write_summary_files(const campaign::Digest& digest, const DigestOptions& options);
 // Prints the text for people; with --json, on standard error.
-void print_digest(Digest digest, const DigestOptions& options);
+void print_digest(campaign::Digest digest, const DigestOptions& options);
 // Calls write_summary_files() and print_digest(). With --json, also prints the JSON.
-void publish(const Digest& digest, const DigestOptions& options);
+void publish(const campaign::Digest& digest, const DigestOptions& options);
 
 }  // namespace whitewater::tools

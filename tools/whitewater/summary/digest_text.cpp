@@ -9,6 +9,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools {
 
@@ -20,47 +21,49 @@ constexpr std::size_t line_width = 80;
 
 // Merges the entries for the IDs of --known into one, if there are more than five. They have no
 // reason to show, so one line each would only take room.
-std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> failures) {
+std::vector<campaign::ListedFailure> with_known_ids_merged(
+    std::vector<campaign::ListedFailure> failures) {
     constexpr std::size_t few = 5;
     // An entry from --known has only an ID, and the verdict `passed` in place of a real one.
-    const auto is_known_by_id = [](const ListedFailure& failure) {
-        return failure.status == ListedFailure::Status::known &&
+    const auto is_known_by_id = [](const campaign::ListedFailure& failure) {
+        return failure.status == campaign::ListedFailure::Status::known &&
                failure.finding.verdict == scenarios::Verdict::passed && failure.reason.empty();
     };
     std::vector<std::string> ids;
-    for (const ListedFailure& failure : failures)
+    for (const campaign::ListedFailure& failure : failures)
         if (is_known_by_id(failure)) ids.push_back(failure.finding.id);
     if (ids.size() <= few) return failures;
     std::erase_if(failures, is_known_by_id);
-    failures.push_back({ListedFailure::Status::known});
+    failures.push_back({campaign::ListedFailure::Status::known});
     constexpr std::size_t room = line_width - short_label_width - 15;  // 15 for "N failures: "
     failures.back().finding.id =
-        fmt::format("{} failures: {}", ids.size(), abbreviated_list(ids, room));
+        fmt::format("{} failures: {}", ids.size(), campaign::abbreviated_list(ids, room));
     return failures;
 }
 
 class DigestText {
   public:
-    DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
+    DigestText(campaign::Length length, std::size_t columns) : length_(length), columns_(columns) {}
 
     // Returns the summary, with the worst failures first and the verdict last. In the brief form,
     // only a failure that needs attention gets a paragraph. Any other gets a line, and all old ones
     // share one.
-    std::string text_of(const Digest& digest) {
+    std::string text_of(const campaign::Digest& digest) {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
-        const std::vector<ListedFailure> failures = once_for_each_run(
+        const std::vector<campaign::ListedFailure> failures = campaign::once_for_each_run(
             is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         // The first old failure prints this line and empties it. add() then ignores the empty text.
-        std::string old_failures = line_of_all(ListedFailure::Status::old, failures);
+        std::string old_failures =
+            campaign::line_of_all(campaign::ListedFailure::Status::old, failures);
         const bool has_old = !old_failures.empty();
-        for (const ListedFailure& failure : failures) {
+        for (const campaign::ListedFailure& failure : failures) {
             // Single lines follow each other without a gap, so they share the column of the label.
             const bool is_wide = failure.needs_attention() ? !failure.fails() : has_old;
             label_width_ = is_wide ? long_label_width : short_label_width;
             if (failure.needs_attention() || !is_brief())
                 add_paragraph(failure);
-            else if (failure.status == ListedFailure::Status::old)
-                add(std::exchange(old_failures, ""), label_of(failure));
+            else if (failure.status == campaign::ListedFailure::Status::old)
+                add(std::exchange(old_failures, ""), campaign::label_of(failure));
             else
                 add_one_line(failure);
         }
@@ -68,16 +71,17 @@ class DigestText {
         if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
         add_notes(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";  // only on a terminal
-        return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
+        return text_ + printable_lines(digest.next) + gap +
+               printable(campaign::verdict_line(digest)) + "\n";
     }
 
-    std::string text_of(const ListedFailure& failure) {
+    std::string text_of(const campaign::ListedFailure& failure) {
         add_paragraph(failure);
         return text_;
     }
 
   private:
-    bool is_brief() const { return length_ == Length::brief; }
+    bool is_brief() const { return length_ == campaign::Length::brief; }
 
     // Appends a line, with `label` in the left column. It wraps all but commands: those are wrapped
     // later, with backslashes, so that they can still be pasted.
@@ -95,27 +99,28 @@ class DigestText {
         text_ += wrapped(line, explanation_columns(), label_width_) + "\n";
     }
 
-    void add_one_line(const ListedFailure& failure) {
+    void add_one_line(const campaign::ListedFailure& failure) {
         const std::string runs = failure.runs == 0 ? "" : "   " + failure.in_runs();
-        const std::string title = title_of(failure);
-        const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
+        const std::string title = campaign::title_of(failure);
+        const std::string why =
+            failure.reason.empty() ? campaign::id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
-        if (failure.is_of_bug_list) return add(words + runs, label_of(failure));
+        if (failure.is_of_bug_list) return add(words + runs, campaign::label_of(failure));
         add(scenarios::cut_at_word(words, line_width - label_width_ - runs.size()) + runs,
-            label_of(failure));
-        for (const std::string& fact :
-             facts_about({.other_ids = failure.other_ids, .resembles = failure.resembles}, length_))
+            campaign::label_of(failure));
+        for (const std::string& fact : campaign::facts_about(
+                 {.other_ids = failure.other_ids, .resembles = failure.resembles}, length_))
             add(fact);
         for (const std::string& note : failure.notes) add(note);
     }
 
     // Appends a failure's label, name, and number of runs. If they don't fit in one line, the runs
     // get a line of their own.
-    void add_heading(const ListedFailure& failure) {
-        std::string name = title_of(failure);
-        const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
+    void add_heading(const campaign::ListedFailure& failure) {
+        std::string name = campaign::title_of(failure);
+        const std::string id = is_brief() ? campaign::id_or_files_of(failure) : failure.finding.id;
         if (name != id) name += " (" + id + ")";
-        name += later_harm_text(failure);
+        name += campaign::later_harm_text(failure);
         std::string runs = failure.in_runs();
         // In the brief form, a failure with a command names its first run beside that command
         // instead.
@@ -123,14 +128,14 @@ class DigestText {
             runs += (runs.empty() ? "" : ", ") + failure.example_words();
         const std::string whole = runs.empty() ? name : name + ", " + runs;
         if (runs.empty() || columns_ == 0 || label_width_ + whole.size() <= columns_)
-            return add(whole, label_of(failure));
-        add(name + ",", label_of(failure));
+            return add(whole, campaign::label_of(failure));
+        add(name + ",", campaign::label_of(failure));
         add(runs);
     }
 
     // Appends how to repeat the failure. If it has a report, the brief form names only that and the
     // seed. The report has the command, but a CI job may keep nothing but its log.
-    void add_command_and_folder(const ListedFailure& failure) {
+    void add_command_and_folder(const campaign::ListedFailure& failure) {
         const scenarios::FailureFolder folder(failure.folder);
         const char* const report = scenarios::failure_files::report;
         const bool has_report = !failure.folder.empty() && folder.has(report);
@@ -147,7 +152,7 @@ class DigestText {
     }
 
     // Appends the short explanation of the run in the failure's folder, and its shrunk scenario.
-    void add_explanation(const ListedFailure& failure) {
+    void add_explanation(const campaign::ListedFailure& failure) {
         scenarios::SavedExplanation saved;
         if (failure.fails() && !failure.folder.empty())
             saved = explanation_in(scenarios::FailureFolder(failure.folder));
@@ -169,30 +174,30 @@ class DigestText {
         return std::min(columns_, scenarios::explanation_columns);
     }
 
-    void add_paragraph(const ListedFailure& failure) {
+    void add_paragraph(const campaign::ListedFailure& failure) {
         add_heading(failure);
         add(failure.reason);
         add(failure.link);
         add_explanation(failure);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
         add_block(failure.first_difference);
-        for (const std::string& fact : facts_about(failure, length_)) add_prose(fact);
+        for (const std::string& fact : campaign::facts_about(failure, length_)) add_prose(fact);
         add_command_and_folder(failure);
         for (const std::string& note : failure.notes) add(note);
         text_ += "\n";
     }
 
-    void add_notes(const Digest& digest) {
+    void add_notes(const campaign::Digest& digest) {
         if (!is_brief()) text_ += printable_lines(digest.details);
         for (const std::string& note : digest.notes)
             if (is_brief() || !digest.details.contains(note)) text_ += printable(note) + "\n";
         if (!is_brief())
             for (const std::string& line : digest.reminders) text_ += printable(line) + "\n";
-        for (const std::string& line : untried_lines(digest, length_))
+        for (const std::string& line : campaign::untried_lines(digest, length_))
             text_ += printable(line) + "\n";
     }
 
-    Length length_;
+    campaign::Length length_;
     std::size_t columns_;
     std::size_t label_width_ = short_label_width;
     std::string text_;
@@ -200,12 +205,12 @@ class DigestText {
 
 }  // namespace
 
-std::string to_text(const Digest& digest, Length length, std::size_t columns) {
+std::string to_text(const campaign::Digest& digest, campaign::Length length, std::size_t columns) {
     return DigestText(length, columns).text_of(digest);
 }
 
-std::string paragraph_of(const ListedFailure& failure, std::size_t columns) {
-    return DigestText(Length::brief, columns).text_of(failure);
+std::string paragraph_of(const campaign::ListedFailure& failure, std::size_t columns) {
+    return DigestText(campaign::Length::brief, columns).text_of(failure);
 }
 
 }  // namespace whitewater::tools

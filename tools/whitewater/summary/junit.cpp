@@ -11,6 +11,7 @@
 #include "scenarios/campaign/summarize/digest.hpp"
 #include "scenarios/verdict/run_result.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools {
 
@@ -86,7 +87,8 @@ JunitCase& case_named(const std::string& name, std::vector<JunitCase>& cases) {
 }
 
 // Fails the case. It has only one message, so the worst of its failures gives that.
-void add_failure(const ListedFailure& failure, const Occurrence& there, JunitCase& test) {
+void add_failure(const campaign::ListedFailure& failure, const campaign::Occurrence& there,
+                 JunitCase& test) {
     const scenarios::Finding& finding = failure.finding;
     if (std::exchange(test.outcome, JunitCase::Outcome::failed) != JunitCase::Outcome::failed) {
         test.message = printable(there.sentence);
@@ -98,21 +100,22 @@ void add_failure(const ListedFailure& failure, const Occurrence& there, JunitCas
                                               : " in " + counted(there.runs, "run");
     if (!there.example.empty()) heading += ", " + there.example;
     std::vector<std::string> lines{heading + ": " + there.sentence, there.command, failure.folder};
-    lines.append_range(facts_about(failure, Length::brief));
+    lines.append_range(campaign::facts_about(failure, campaign::Length::brief));
     for (const std::string& line : lines)
         if (!line.empty()) test.details += "  " + printable(line) + "\n";
 }
 
 // Appends a case for each ID of each scenario that fails. Returns the cases of those scenarios.
-std::vector<JunitCase> add_failures(const Digest& digest, std::vector<JunitCase>& cases) {
+std::vector<JunitCase> add_failures(const campaign::Digest& digest, std::vector<JunitCase>& cases) {
     std::vector<JunitCase> failed_scenarios;
-    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
+    for (const campaign::ListedFailure& failure : campaign::once_for_each_run(digest.failures)) {
         if (!failure.fails()) continue;
-        const Occurrence overall{failure.finding.sentence, failure.runs, failure.example_words(),
-                                 failure.command};
+        const campaign::Occurrence overall{failure.finding.sentence, failure.runs,
+                                           failure.example_words(), failure.command};
         const auto add_in = [&](const std::string& scenario) {
             const auto own = failure.by_scenario.find(scenario);
-            const Occurrence& there = own == failure.by_scenario.end() ? overall : own->second;
+            const campaign::Occurrence& there =
+                own == failure.by_scenario.end() ? overall : own->second;
             const std::string name = printable(scenario);
             const std::string prefix = name.empty() ? "" : name + ": ";
             add_failure(failure, there, case_named(prefix + failure.finding.id, cases));
@@ -123,23 +126,23 @@ std::vector<JunitCase> add_failures(const Digest& digest, std::vector<JunitCase>
     }
     // `test` doesn't list Ctrl-C as a failure, but it must not look like a pass.
     if (cases.empty() && digest.verdict != scenarios::Verdict::passed)
-        cases.push_back({"campaign.unfinished", JunitCase::Outcome::failed, verdict_line(digest),
-                         name_of(digest.verdict)});
+        cases.push_back({"campaign.unfinished", JunitCase::Outcome::failed,
+                         campaign::verdict_line(digest), name_of(digest.verdict)});
     return failed_scenarios;
 }
 
 // Appends the cases for what concerns all runs together, and for the scenarios that don't apply.
-void add_remarks(const Digest& digest, std::vector<JunitCase>& cases) {
+void add_remarks(const campaign::Digest& digest, std::vector<JunitCase>& cases) {
     using enum JunitCase::Outcome;
-    for (const ListedRemark& advice : digest.advice)
+    for (const campaign::ListedRemark& advice : digest.advice)
         if (advice.runs == 0)
             cases.push_back({.name = advice.id, .details = printable(advice.sentence) + "\n"});
-    for (const ListedRemark& exemption : digest.exemptions)
+    for (const campaign::ListedRemark& exemption : digest.exemptions)
         if (exemption.runs == 0)
             cases.push_back({printable(exemption.id), skipped, printable(exemption.sentence)});
     // Much of the library doesn't apply to a given Raft, and the user can't change that.
     std::uint64_t built_in = 0;
-    for (const ListedRemark& left_out : digest.not_applicable)
+    for (const campaign::ListedRemark& left_out : digest.not_applicable)
         if (left_out.id.starts_with('@'))
             ++built_in;
         else
@@ -152,11 +155,11 @@ void add_remarks(const Digest& digest, std::vector<JunitCase>& cases) {
 
 }  // namespace
 
-std::string to_junit(const Digest& digest) {
+std::string to_junit(const campaign::Digest& digest) {
     using enum JunitCase::Outcome;
     std::vector<JunitCase> cases;
     std::vector<JunitCase> failed_scenarios = add_failures(digest, cases);
-    for (const ListedScenario& scenario : digest.by_scenario) {
+    for (const campaign::ListedScenario& scenario : digest.by_scenario) {
         JunitCase test = case_named(printable(scenario.name), failed_scenarios);
         test.time = scenario.time;
         test.details += scenario.notes;

@@ -133,11 +133,11 @@ TEST_F(NamedLibrary, BuilderThatOutlivesItsCommandCannotReachTheNextBuild) {
 
 TEST(Coverage, LeavesOutWhatTheAdapterReplacesAndSaysSo) {
     const char* table = "raft.go\t1\t(*raft).Step\t3\t2\ntest/deep/net.go\t1\tsend\t5\t0\n";
-    EXPECT_EQ(coverage_summary(table, {"test/*"}).value(),
+    EXPECT_EQ(rafts::coverage_summary(table, {"test/*"}).value(),
               "coverage: 66.6% of the library's statements ran, 2 of 3\n"
               "  without 5 that the adapter replaces: test/*\n");
-    EXPECT_FALSE(bool(coverage_summary(table, {"*"})));
-    EXPECT_FALSE(bool(coverage_summary("raft.go\t1\tStep\t3\n", {})));
+    EXPECT_FALSE(bool(rafts::coverage_summary(table, {"*"})));
+    EXPECT_FALSE(bool(rafts::coverage_summary("raft.go\t1\tStep\t3\n", {})));
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 namespace whitewater::tools::pipe_test {
 namespace {
 
-using programs::open_pipe;
+using adapters::open_pipe;
 using raft::guest::bytes_of;
 using raft::guest::view_of;
 

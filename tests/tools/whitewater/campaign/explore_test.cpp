@@ -20,7 +20,7 @@ std::string new_folder(const std::string& name = "out") {
 }
 
 std::string contents(const std::string& file) {
-    return std::string(as_text(read_file(file).value()));
+    return std::string(as_text(host::read_file(file).value()));
 }
 
 std::string without(std::string text, const std::string& part) {
@@ -156,14 +156,14 @@ TEST(Explore, ResumesWhereverItsLogEnds) {
 
 TEST(Explore, DoesNotPassIfItsDiskIsFull) {
     const std::string out = new_folder();
-    file_calls().write = [left = 5](int to, const void* bytes, std::size_t size) mutable {
+    host::file_calls().write = [left = 5](int to, const void* bytes, std::size_t size) mutable {
         errno = ENOSPC;
-        return --left > 0 ? FileCalls().write(to, bytes, size) : -1;
+        return --left > 0 ? host::FileCalls().write(to, bytes, size) : -1;
     };
     const CommandResult result = explore({"--swarm", "--seeds", "1..20", "--out", out});
     expect_result(result, 74, "No space left");
     EXPECT_FALSE(result.out.contains("campaign.unfinished")) << result.out;
-    file_calls() = FileCalls();
+    host::file_calls() = host::FileCalls();
     expect_result(explore({"--resume", out}), 0, "passed: 20 runs");
 }
 
@@ -204,7 +204,7 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
     ASSERT_EQ(explore({"--swarm", "--seeds", "1..100", "--out", out}).code, 0);
     const auto result = [&](std::uint64_t slow_runs) {
         std::string log;
-        for (RunRecord record; ++record.run.seed <= 100; log += to_json(record)) {
+        for (campaign::RunRecord record; ++record.run.seed <= 100; log += to_json(record)) {
             record.counts.resize(scenarios::budgets.size());
             record.counts.back() = {
                 {record.run.seed <= slow_runs ? 500U : 0U, 500 / record.run.seed},
@@ -218,7 +218,7 @@ TEST(Explore, JudgesBudgetsOverAllRuns) {
     expect_result(result(2), 5, "budget.slow_reads");
     expect_result(result(2), 5, "seed 1, first on n2 at 0.007");
     for (const char* known : {"budget.slow_reads", "budget: slow_reads"}) {
-        Plan plan = CampaignFolder(out).read_plan().value();
+        campaign::Plan plan = campaign::CampaignFolder(out).read_plan().value();
         plan.options.known = {known};
         write_bytes(out + "/campaign.json", as_bytes(to_json(plan)));
         expect_result(result(2), 0, fmt::format("\nknown  {}\n", known));
@@ -289,7 +289,7 @@ TEST(Merge, RefusesAShardOfAProgramWithOtherSources) {
     explore({"--swarm", "--seeds", "1..2", "--shard", "1/2", "--out", shards[0]});
     explore({"--swarm", "--seeds", "1..2", "--shard", "2/2", "--out", shards[1]});
     expect_result(result_of(merge_command, shards), 0, "passed");
-    replace_in_file(shards[1] + "/campaign.json", hash_of_sources(), "0123456789ab");
+    replace_in_file(shards[1] + "/campaign.json", campaign::hash_of_sources(), "0123456789ab");
     expect_result(result_of(merge_command, shards), 2, "another version of Whitewater");
     expect_result(explore({"--resume", shards[1]}), 2, "with the sources 0123456789ab");
 }

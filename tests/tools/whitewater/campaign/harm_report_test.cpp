@@ -11,21 +11,21 @@ const std::string early_acknowledgment = "mutation ack_before_fsync\n";
 
 // Returns the report of an early acknowledgment, for which the search has found this harmful run.
 std::string report_with(const std::string& harmful, scenarios::HarmSearchResult search = {}) {
-    SimulationOptions options;
+    campaign::SimulationOptions options;
     options.is_interrupted = [] { return false; };
     const auto shrunk = [&](const std::string& text) {
         scenarios::Shrunk run{scenarios::parse(text, "").value(), {}};
-        run.finding = result_in_new_process(run.scenario, options).findings.at(0);
+        run.finding = campaign::result_in_new_process(run.scenario, options).findings.at(0);
         return run;
     };
-    const FailureFolder folder(temporary_file("folder"));
+    const scenarios::FailureFolder folder(temporary_file("folder"));
     std::filesystem::remove_all(folder.path());
     std::filesystem::create_directories(folder.path());
     ProgressLine progress;
     search.harm = shrunk(harmful);
-    EXPECT_TRUE(WorkerFolderWriter(options, progress)
+    EXPECT_TRUE(campaign::WorkerFolderWriter(options, progress)
                     .add(folder, shrunk(early_acknowledgment + calm), search));
-    return folder.text_of(failure_files::report);
+    return folder.text_of(scenarios::failure_files::report);
 }
 
 TEST(HarmReport, DescribesTheHarmfulRunOnlyIfThatBeginsWithTheSameViolation) {

@@ -67,9 +67,9 @@ TEST(Jobs, MustBeAtLeastOne) {
 }
 
 TEST(Jobs, StopWhenInterrupted) {
-    RunCommandOptions options;
+    campaign::RunCommandOptions options;
     options.scenarios = {scenarios::scenario_of("nodes 3\n\nawait leader within 5s\n")};
-    options.seeds = Seeds{1, 1'000'000'000};
+    options.seeds = campaign::Seeds{1, 1'000'000'000};
     options.jobs = 2;
     // Some of these interrupt the command after exactly one run.
     for (int most = 1; most <= 30; ++most) {

@@ -10,11 +10,9 @@
 namespace whitewater::tools::persistent_workers_test {
 namespace {
 
-using namespace programs;
-
 // Answers with its process and the size of its input. Seed 101 never ends by itself, and dies when
 // it is recalled. At seed 200, its program ends.
-Bytes tell_process(const Assignment& assignment) {
+Bytes tell_process(const workers::Assignment& assignment) {
     while (assignment.seed == 101)
         if (assignment.should_stop()) std::raise(SIGKILL);
     activity().program =
@@ -31,25 +29,26 @@ class PersistentWorkersTest : public ::testing::Test {
   protected:
     PersistentWorkersTest() { workers.set_task(tell_process); }
 
-    void expect_next(Pool& pool, std::uint64_t seed, std::uint64_t input_size = 0) {
-        const Outcome outcome = pool.next().value_or(Outcome());
+    void expect_next(workers::Pool& pool, std::uint64_t seed, std::uint64_t input_size = 0) {
+        const workers::Outcome outcome = pool.next().value_or(workers::Outcome());
         Reader from(outcome.answer);
         EXPECT_EQ(processes.insert(from.u64()).second, outcome.is_alone) << seed;
         EXPECT_EQ(from.u64(), seed);
         EXPECT_EQ(from.u64(), input_size);
     }
 
-    PersistentWorkers workers;
+    workers::PersistentWorkers workers;
     std::set<std::uint64_t> processes;
 };
 
 TEST_F(PersistentWorkersTest, ServesASearchAndThePoolsThatInterruptItWithOneProcess) {
     constexpr std::size_t large = 1'000'000;
-    Pool search({{0, 1, 30}}, workers, {.batch = 4});
+    workers::Pool search({{0, 1, 30}}, workers, {.batch = 4});
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         expect_next(search, seed);
-        Pool round({{0, 50, 60}}, workers,
-                   {.input_of = [](std::uint64_t run_seed) { return Bytes(large + run_seed); }});
+        workers::Pool round({{0, 50, 60}}, workers, {.input_of = [](std::uint64_t run_seed) {
+                                return Bytes(large + run_seed);
+                            }});
         expect_next(round, 50, large + 50);
     }
     EXPECT_FALSE(search.next().has_value());
@@ -58,13 +57,13 @@ TEST_F(PersistentWorkersTest, ServesASearchAndThePoolsThatInterruptItWithOneProc
 
 TEST_F(PersistentWorkersTest, BlamesNoSeedForADeathInARecalledOrder) {
     for (int round = 0; round < 20; ++round) {
-        Pool pool({{0, 100, 101}}, workers, {.batch = 2});
+        workers::Pool pool({{0, 100, 101}}, workers, {.batch = 2});
         expect_next(pool, 100);
     }
 }
 
 TEST_F(PersistentWorkersTest, ReplacesAWorkerWhoseProgramHasEnded) {
-    Pool pool({{0, 199, 202}}, workers, {.batch = 4});
+    workers::Pool pool({{0, 199, 202}}, workers, {.batch = 4});
     for (std::uint64_t seed = 199; seed <= 202; ++seed) expect_next(pool, seed);
     EXPECT_EQ(processes.size(), 2U);
 }

@@ -23,7 +23,7 @@ std::string on_disk(const char* text, const std::string& ending = "scenario") {
 }
 
 std::uint64_t seed_of(const std::string& file) {
-    const Result<Bytes> bytes = read_file(file);
+    const Result<Bytes> bytes = host::read_file(file);
     EXPECT_TRUE(bool(bytes)) << file;
     if (!bytes) return 0;
     const Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
@@ -42,7 +42,7 @@ std::uint64_t number_after(const std::string& text, const std::string& words) {
     return at == std::string::npos ? 0 : std::stoull(text.substr(at + words.size()));
 }
 
-TEST(RunFiles, ShowTheFirstFailureOfManySeeds) {
+TEST(campaign::RunFiles, ShowTheFirstFailureOfManySeeds) {
     const std::string scenario = on_disk(wrong_guess);
     std::uint64_t passes = 1;  // start with a seed that passes
     while (result_of(run_command, {scenario, "--seed", std::to_string(passes)}).code != 0) ++passes;
@@ -60,7 +60,7 @@ TEST(RunFiles, ShowTheFirstFailureOfManySeeds) {
     }
 }
 
-TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
+TEST(campaign::RunFiles, ShowTheFirstRunWithTheExpectedBug) {
     const std::string text =
         testing::read_project_file("scenarios/library/bugs/fig8_commit_old_term.scenario");
     const std::string scenario = on_disk(text.c_str());
@@ -75,12 +75,12 @@ TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
     EXPECT_TRUE(mentions(result, "(seed " + std::to_string(first) + " of " + scenario +
                                      ", the first run that shows"));
     const std::string command = "--seed " + std::to_string(first) + "\"";
-    const Result<Bytes> written = read_file(page);
+    const Result<Bytes> written = host::read_file(page);
     ASSERT_TRUE(bool(written));
     EXPECT_TRUE(as_text(written.value()).contains(command));
 }
 
-TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
+TEST(campaign::RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
     const std::string text = testing::read_project_file("scenarios/library/bugs/no_dedup.scenario");
     const std::string mutant = on_disk(text.c_str(), "mutant.scenario");
     const std::string scenario = on_disk(wrong_guess);
@@ -95,7 +95,7 @@ TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
         << result.err;
 }
 
-TEST(RunFiles, AreNamedIfTheyAreNotWritten) {
+TEST(campaign::RunFiles, AreNamedIfTheyAreNotWritten) {
     const std::string scenario = on_disk("nodes 1\nawait leader within 5s\n");
     const std::string trace = temporary_file("trace");
     const std::string page = temporary_file("html");

@@ -13,8 +13,6 @@
 namespace whitewater::tools::scenario_task_test {
 namespace {
 
-using namespace programs;
-
 using scenarios::RunResult;
 using scenarios::Verdict;
 
@@ -61,9 +59,9 @@ scenarios::RunOptions with(const Faulty::Fault& fault) {
 std::vector<RunResult> results(const std::vector<scenarios::Scenario>& scenarios,
                                const scenarios::RunOptions& options, unsigned jobs) {
     std::vector<RunResult> results;
-    Pool pool({{0, 1, 64}}, task_of(scenarios, {options}), {.jobs = jobs});
-    while (const std::optional<Outcome> outcome = pool.next())
-        results.push_back(answer_of(*outcome).result);
+    workers::Pool pool({{0, 1, 64}}, campaign::task_of(scenarios, {options}), {.jobs = jobs});
+    while (const std::optional<workers::Outcome> outcome = pool.next())
+        results.push_back(campaign::answer_of(*outcome).result);
     return results;
 }
 
@@ -72,7 +70,7 @@ void crash_in_seed_2(std::uint64_t step) {
     if (activity().seed == 2 && step == 5) std::raise(SIGSEGV);
 }
 
-TEST(ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
+TEST(campaign::ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const auto in_workers = results(scenarios, {}, 2);
     ASSERT_EQ(in_workers.size(), 64U);
@@ -88,7 +86,7 @@ TEST(ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
     }
 }
 
-TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
+TEST(campaign::ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     for (const unsigned jobs : {1U, 2U, 5U}) {
         const auto all = results(scenarios, with(crash_in_seed_2), jobs);
@@ -107,11 +105,12 @@ TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
     }
 }
 
-TEST(ScenarioTask, RecordsACrashingRunUpToTheCrash) {
+TEST(campaign::ScenarioTask, RecordsACrashingRunUpToTheCrash) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
-    const Assignment second{0, 2, nullptr};
-    const RunResult crashed = run_alone(scenarios, {with(crash_in_seed_2)}, second).result;
-    const Bytes file = trace_of(scenarios, with(crash_in_seed_2), second);
+    const workers::Assignment second{0, 2, nullptr};
+    const RunResult crashed =
+        campaign::run_alone(scenarios, {with(crash_in_seed_2)}, second).result;
+    const Bytes file = campaign::trace_of(scenarios, with(crash_in_seed_2), second);
     const Result<sim::Trace> trace = sim::read_trace(file, "test.trace");
     ASSERT_TRUE(bool(trace));
     EXPECT_EQ(trace.value().records.size(), crashed.findings.at(0).event);
@@ -119,10 +118,10 @@ TEST(ScenarioTask, RecordsACrashingRunUpToTheCrash) {
     EXPECT_EQ(trace.value().findings.at(0).id, crashed.findings.at(0).id);
 }
 
-TEST(ScenarioTask, ReportsAnExceptionAsAnInternalError) {
+TEST(campaign::ScenarioTask, ReportsAnExceptionAsAnInternalError) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const auto options = with([](std::uint64_t) { throw std::runtime_error("no such vote"); });
-    const RunResult result = run_alone(scenarios, {options}, {0, 1, nullptr}).result;
+    const RunResult result = campaign::run_alone(scenarios, {options}, {0, 1, nullptr}).result;
     EXPECT_EQ(result.verdict, Verdict::internal_error);
     EXPECT_EQ(scenarios::complaint(result), "no such vote");
 }
@@ -130,32 +129,32 @@ TEST(ScenarioTask, ReportsAnExceptionAsAnInternalError) {
 TEST(Confirm, FindsStateThatARunKeepsForTheNext) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     static int servers_of_all_runs = 0;
-    const ScenarioTask task{with([](std::uint64_t step) {
+    const campaign::ScenarioTask task{with([](std::uint64_t step) {
         if (step == 1 && ++servers_of_all_runs == 10) ::_exit(1);  // in the fourth run
     })};
-    Pool pool({{0, 1, 640}}, task_of(scenarios, task), {.jobs = 2});
-    std::optional<Outcome> outcome = pool.next();
+    workers::Pool pool({{0, 1, 640}}, campaign::task_of(scenarios, task), {.jobs = 2});
+    std::optional<workers::Outcome> outcome = pool.next();
     while (outcome.has_value() && !outcome->death.has_value()) outcome = pool.next();
     ASSERT_TRUE(outcome.has_value());
-    RunResult result = answer_of(*outcome).result;
+    RunResult result = campaign::answer_of(*outcome).result;
     EXPECT_EQ(result.verdict, Verdict::safety);
     RunResult excused = result;
-    ScenarioTask knowing = task;
+    campaign::ScenarioTask knowing = task;
     knowing.options.known = {"determinism: keeps state from one run to the next"};
-    confirm_in_new_process(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
+    campaign::confirm_in_new_process(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
     EXPECT_EQ(excused.known, knowing.options.known);
     EXPECT_EQ(excused.findings.at(0).id, "exit.in_input");
 
-    confirm_in_new_process(scenarios, task, {0, outcome->seed, nullptr}, result);
+    campaign::confirm_in_new_process(scenarios, task, {0, outcome->seed, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::nondeterministic);
     EXPECT_TRUE(scenarios::complaint(result).contains("keeps state from one run to the next"));
 }
 
 TEST(Confirm, AcceptsAFailureThatAlwaysHappens) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
-    const ScenarioTask task{with(crash_in_seed_2)};
+    const campaign::ScenarioTask task{with(crash_in_seed_2)};
     RunResult result = results(scenarios, task.options, 1).at(1);
-    confirm_in_new_process(scenarios, task, {0, 2, nullptr}, result);
+    campaign::confirm_in_new_process(scenarios, task, {0, 2, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::safety);
 }
 

@@ -6,35 +6,34 @@
 namespace whitewater::tools::work_limits_test {
 namespace {
 
-using namespace programs;
-
 using scenarios::Cutoff;
 using scenarios::Shrunk;
 
-SimulationOptions with_jobs(unsigned jobs) {
-    SimulationOptions options;
+campaign::SimulationOptions with_jobs(unsigned jobs) {
+    campaign::SimulationOptions options;
     options.jobs = jobs;
     options.is_interrupted = [] { return false; };
     return options;
 }
 
-Shrunk shrunk_within(WorkLimits limits, const SimulationOptions& options = with_jobs(1)) {
+Shrunk shrunk_within(campaign::WorkLimits limits,
+                     const campaign::SimulationOptions& options = with_jobs(1)) {
     const char* failing =
         "mutation no_dedup\nload c1 append 100% on 1 keys every 20ms for 1s\n"
         "drop reply from all to c1 50%\nwait 1s\n";
-    PoolExecutor executor(options, [] {}, limits);
+    campaign::PoolExecutor executor(options, [] {}, limits);
     return scenarios::Shrinker(executor)
         .shrink(scenarios::parse(failing, "").value())
         .value_or(Shrunk());
 }
 
-TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
+TEST(campaign::WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     const Shrunk whole = shrunk_within({});
     EXPECT_EQ(whole.cutoff, Cutoff::none);
-    SimulationOptions persistent = with_jobs(3);
-    persistent.persistent_workers = std::make_shared<PersistentWorkers>();
-    for (const WorkLimits limits :
-         {WorkLimits{.runs = whole.runs / 2}, WorkLimits{.events = 5'000}}) {
+    campaign::SimulationOptions persistent = with_jobs(3);
+    persistent.persistent_workers = std::make_shared<workers::PersistentWorkers>();
+    for (const campaign::WorkLimits limits :
+         {campaign::WorkLimits{.runs = whole.runs / 2}, campaign::WorkLimits{.events = 5'000}}) {
         const Shrunk part = shrunk_within(limits);
         EXPECT_EQ(part.cutoff, Cutoff::runs);
         EXPECT_LE(part.runs, whole.runs / 2);
@@ -44,21 +43,22 @@ TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     }
 }
 
-TEST(WorkLimits, OfTimeAreNamedInTheReport) {
-    const SimulationOptions options = with_jobs(1);
-    PoolExecutor late(options, [] {}, {.time = std::chrono::seconds(0)});
+TEST(campaign::WorkLimits, OfTimeAreNamedInTheReport) {
+    const campaign::SimulationOptions options = with_jobs(1);
+    campaign::PoolExecutor late(options, [] {}, {.time = std::chrono::seconds(0)});
     EXPECT_TRUE(late.is_interrupted());
     Shrunk shrunk = shrunk_within({.runs = 5});
     shrunk.cutoff = late.cutoff();
     // Only a run without harm gets a note about the search for it.
     shrunk.scenario = scenarios::parse("mutation vote_before_persist\nwait 1s\n", "").value();
-    shrunk.finding = result_in_new_process(shrunk.scenario, options).findings.at(0);
+    shrunk.finding = campaign::result_in_new_process(shrunk.scenario, options).findings.at(0);
 
-    const FailureFolder folder(temporary_file("folder"));
+    const scenarios::FailureFolder folder(temporary_file("folder"));
     std::filesystem::create_directories(folder.path());
     ProgressLine progress;
-    ASSERT_TRUE(WorkerFolderWriter(options, progress).add(folder, shrunk, {{}, 7, late.cutoff()}));
-    const std::string report = folder.text_of(failure_files::report);
+    ASSERT_TRUE(campaign::WorkerFolderWriter(options, progress)
+                    .add(folder, shrunk, {{}, 7, late.cutoff()}));
+    const std::string report = folder.text_of(scenarios::failure_files::report);
     EXPECT_HAS(report, "Shrinking stopped after 4 runs at its time limit");
     EXPECT_HAS(report, "The search stopped at its time limit");
 }

@@ -109,7 +109,7 @@ TEST(CheckCommand, DeletesAStaleLinearization) {
     const std::string wrong = file_of("bad", bad);
     const std::string order = temporary_file("order");
     EXPECT_EQ(result_of(check_command, {fine, "--order", order}).code, 0);
-    EXPECT_EQ(as_text(read_file(order).value()), "line 1: c0 put x\n");
+    EXPECT_EQ(as_text(host::read_file(order).value()), "line 1: c0 put x\n");
     const CommandResult first = result_of(check_command, {wrong, "--order", order});
     EXPECT_EQ(first.code, 3);
     EXPECT_TRUE(first.err.contains("'" + order + "' was deleted")) << first.err;

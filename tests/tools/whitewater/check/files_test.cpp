@@ -178,7 +178,7 @@ TEST(SavedHistory, HasAnErrorThatNamesWhatAnEditorChanged) {
 
 TEST(SavedHistory, IsRefusedBeyondTheLimits) {
     const std::string file = file_of("large", edn_write("1"));
-    fs::resize_file(file, max_input_bytes + 1);
+    fs::resize_file(file, host::max_input_bytes + 1);
     EXPECT_TRUE(ends_with(result_of(check_command, {file}), 2, {"more than 1 GiB"}));
     std::string calls;
     for (std::size_t i = 0; i <= linearizability::max_operations; ++i) calls += "0 :invoke :r\n";

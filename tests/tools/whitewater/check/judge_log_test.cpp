@@ -30,7 +30,7 @@ std::string event(int process, const std::string& type, const std::string& f,
 TEST(JudgeLog, ReturnsALinearizationOfTheLog) {
     const Log log = read(event(0, "invoke", "write", "1") + event(1, "invoke", "read") +
                          event(1, "ok", "read", "nil") + event(0, "ok", "write", "1"));
-    const Result<LogVerdict> verdict = judge_log(log, "", budget);
+    const Result<analysis::LogVerdict> verdict = analysis::judge_log(log, "", budget);
     ASSERT_TRUE(verdict);
     EXPECT_EQ(verdict.value().judgement, Judgement::ok);
     EXPECT_EQ(verdict.value().model, "cas-register");
@@ -41,7 +41,7 @@ TEST(JudgeLog, ReturnsALinearizationOfTheLog) {
 TEST(JudgeLog, ExplainsWhyThereIsNoLinearization) {
     const Log log = read(event(0, "invoke", "write", "1") + event(0, "ok", "write", "1") +
                          event(1, "invoke", "read") + event(1, "ok", "read", "nil"));
-    const LogVerdict verdict = judge_log(log, "register", budget).value();
+    const analysis::LogVerdict verdict = analysis::judge_log(log, "register", budget).value();
     EXPECT_EQ(verdict.judgement, Judgement::not_linearizable);
     EXPECT_EQ(verdict.core, (std::vector<std::size_t>{1, 0}));
     EXPECT_EQ(verdict.edges,
@@ -50,7 +50,8 @@ TEST(JudgeLog, ExplainsWhyThereIsNoLinearization) {
 }
 
 TEST(JudgeLog, CountsOtherFailedCasOperations) {
-    const LogVerdict verdict = judge_log(read(R"({"p":0,"e":"invoke","f":"put","k":"x","v":3}
+    const analysis::LogVerdict verdict =
+        analysis::judge_log(read(R"({"p":0,"e":"invoke","f":"put","k":"x","v":3}
 {"p":1,"e":"invoke","f":"cas","k":"x","v":[3,2]}
 {"p":0,"e":"ok"}
 {"p":1,"e":"ok","r":false}
@@ -58,8 +59,8 @@ TEST(JudgeLog, CountsOtherFailedCasOperations) {
 {"p":2,"e":"ok","r":false}
 {"p":0,"e":"invoke","f":"get","k":"x"}
 {"p":0,"e":"ok","v":2})"),
-                                         "", budget)
-                                   .value();
+                            "", budget)
+            .value();
     EXPECT_EQ(verdict.core, (std::vector<std::size_t>{3}));
     EXPECT_EQ(verdict.failed_cas, 1U);
 }
@@ -68,7 +69,7 @@ TEST(JudgeLog, MarksTheFaultsOfTheNemesis) {
     const Log log = read(event(0, "invoke", "write", "1") + event(0, "ok", "write", "1") +
                          "{:process :nemesis, :type :info, :f :start, :value nil}" +
                          event(1, "invoke", "read") + event(1, "ok", "read", "1"));
-    const LogVerdict verdict = judge_log(log, "", budget).value();
+    const analysis::LogVerdict verdict = analysis::judge_log(log, "", budget).value();
     ASSERT_EQ(verdict.timeline.marks.size(), 1u);
     EXPECT_EQ(verdict.timeline.marks[0].at, verdict.timeline.bars[1].from);
 }
@@ -76,20 +77,21 @@ TEST(JudgeLog, MarksTheFaultsOfTheNemesis) {
 TEST(JudgeLog, ChoosesAModelThatFitsTheOperations) {
     const Log queue = read(event(0, "invoke", "enqueue", "1") + event(1, "invoke", "dequeue") +
                            event(1, "ok", "dequeue", "1"));
-    const LogVerdict verdict = judge_log(queue, "", budget).value();
+    const analysis::LogVerdict verdict = analysis::judge_log(queue, "", budget).value();
     EXPECT_EQ(verdict.model, "queue");
     EXPECT_EQ(verdict.judgement, Judgement::ok);
-    EXPECT_EQ(judge_log(read(event(0, "invoke", "acquire")), "", budget).value().model, "mutex");
+    EXPECT_EQ(analysis::judge_log(read(event(0, "invoke", "acquire")), "", budget).value().model,
+              "mutex");
 }
 
 TEST(JudgeLog, RefusesUnknownModelsAndThoseThatDoNotFit) {
     const Log log = read(event(0, "invoke", "write", "1"));
-    const Result<LogVerdict> queue = judge_log(log, "queue", budget);
+    const Result<analysis::LogVerdict> queue = analysis::judge_log(log, "queue", budget);
     ASSERT_FALSE(queue);
     const std::string error = to_text(queue.errors().front());
     EXPECT_EQ(error.find("h:1: "), 0U) << error;
     EXPECT_TRUE(error.contains("'write'")) << error;
-    const Result<LogVerdict> none = judge_log(log, "heap", budget);
+    const Result<analysis::LogVerdict> none = analysis::judge_log(log, "heap", budget);
     ASSERT_FALSE(none);
     const std::string unknown = to_text(none.errors().front());
     EXPECT_EQ(unknown.find("h: there is no model 'heap'"), 0U) << unknown;
@@ -98,13 +100,13 @@ TEST(JudgeLog, RefusesUnknownModelsAndThoseThatDoNotFit) {
 
 // Returns the log with the initial value that the user gave.
 Log with_initial(Log log, std::string_view value) {
-    log.initial = initial_value(value, *log.store);
+    log.initial = analysis::initial_value(value, *log.store);
     return log;
 }
 
 TEST(JudgeLog, StartsEveryModelWithTheGivenValue) {
     const auto verdict = [](const std::string& text, std::string_view initial) {
-        return judge_log(with_initial(read(text), initial), "", budget).value().judgement;
+        return analysis::judge_log(with_initial(read(text), initial), "", budget).value().judgement;
     };
     const std::string zero = event(0, "invoke", "read") + event(0, "ok", "read", "0");
     EXPECT_EQ(verdict(zero, "0"), Judgement::ok);
@@ -127,7 +129,7 @@ TEST(JudgeLog, StartsEveryModelWithTheGivenValue) {
 TEST(JudgeLog, ReadsAnInitialValueAsTheUserMeansIt) {
     const auto text = [](std::string_view given) {
         linearizability::DataStore store;
-        return to_text(initial_value(given, store));
+        return to_text(analysis::initial_value(given, store));
     };
     EXPECT_EQ(text("0"), "0");
     EXPECT_EQ(text("nil"), "nil");
@@ -140,7 +142,7 @@ TEST(JudgeLog, ReadsAnInitialValueAsTheUserMeansIt) {
 
 TEST(JudgeLog, SuggestsAnInitialValueThatWouldExplainEverything) {
     const auto hint = [](const std::string& text) {
-        return judge_log(read(text), "", budget).value().hint;
+        return analysis::judge_log(read(text), "", budget).value().hint;
     };
     const std::string zero = event(0, "invoke", "read") + event(0, "ok", "read", "0");
     EXPECT_TRUE(hint(zero).contains("add --init 0.")) << hint(zero);
@@ -151,7 +153,7 @@ TEST(JudgeLog, SuggestsAnInitialValueThatWouldExplainEverything) {
     EXPECT_TRUE(hint(txn).contains("add --init 0.")) << hint(txn);
     // Another answer is wrong, too, or the value was given.
     EXPECT_EQ(hint(zero + event(0, "invoke", "read") + event(0, "ok", "read", "5")), "");
-    EXPECT_EQ(judge_log(with_initial(read(zero), "1"), "", budget).value().hint, "");
+    EXPECT_EQ(analysis::judge_log(with_initial(read(zero), "1"), "", budget).value().hint, "");
 }
 
 TEST(JudgeLog, ReadsElleHistories) {
@@ -160,20 +162,22 @@ TEST(JudgeLog, ReadsElleHistories) {
     };
     const std::string appends =
         txn(0, "[[:append 3 1]]", "[[:append 3 1]]") + txn(1, "[[:append 3 2]]", "[[:append 3 2]]");
-    const LogVerdict good =
-        judge_log(read(appends + txn(0, "[[:r 3 nil]]", "[[:r 3 [1 2]]]")), "", budget).value();
+    const analysis::LogVerdict good =
+        analysis::judge_log(read(appends + txn(0, "[[:r 3 nil]]", "[[:r 3 [1 2]]]")), "", budget)
+            .value();
     EXPECT_EQ(good.judgement, Judgement::ok);
     EXPECT_EQ(good.model, "kv");
-    EXPECT_EQ(judge_log(read(appends + txn(0, "[[:r 3 nil]]", "[[:r 3 [2 1]]]")), "", budget)
-                  .value()
-                  .judgement,
-              Judgement::not_linearizable);
+    EXPECT_EQ(
+        analysis::judge_log(read(appends + txn(0, "[[:r 3 nil]]", "[[:r 3 [2 1]]]")), "", budget)
+            .value()
+            .judgement,
+        Judgement::not_linearizable);
     const auto several = [&](const std::string& seen) {
-        return judge_log(read(appends +
-                              txn(0, "[[:append 4 7] [:r 3 nil] [:r 4 nil]]",
-                                  "[[:append 4 7] [:r 3 " + seen + "] [:r 4 [7]]]") +
-                              txn(1, "[[:r 5 nil]]", "[[:r 5 []]]")),
-                         "", budget)
+        return analysis::judge_log(read(appends +
+                                        txn(0, "[[:append 4 7] [:r 3 nil] [:r 4 nil]]",
+                                            "[[:append 4 7] [:r 3 " + seen + "] [:r 4 [7]]]") +
+                                        txn(1, "[[:r 5 nil]]", "[[:r 5 []]]")),
+                                   "", budget)
             .value();
     };
     EXPECT_EQ(several("[1 2]").judgement, Judgement::ok);
@@ -187,8 +191,8 @@ TEST(JudgeLog, StartsListsWithTheInitialValue) {
                        event(0, "ok", "txn", "[[:append 3 2]]") +
                        event(0, "invoke", "txn", "[[:r 3 nil]]") +
                        event(0, "ok", "txn", "[[:r 3 " + seen + "]]"));
-        log.initial = initial_value(initial, *log.store);
-        return judge_log(log, "", budget).value();
+        log.initial = analysis::initial_value(initial, *log.store);
+        return analysis::judge_log(log, "", budget).value();
     };
     EXPECT_EQ(verdict("[]", "[2]").judgement, Judgement::ok);
     EXPECT_EQ(verdict("[0 1]", "[0 1 2]").judgement, Judgement::ok);
@@ -200,7 +204,7 @@ TEST(JudgeLog, StartsListsWithTheInitialValue) {
 TEST(JudgeLog, ReadsKeysAndErrorsInHistoryTxt) {
     const auto judgement = [](const std::string& rest) {
         const std::string text = "0 :invoke :write [0 3]\n0 :ok :write [0 3]\n" + rest;
-        return judge_log(read(text), "", budget).value().judgement;
+        return analysis::judge_log(read(text), "", budget).value().judgement;
     };
     EXPECT_EQ(judgement("0 :invoke :read [1 nil]\n0 :ok :read [1 nil]\n"), Judgement::ok);
     EXPECT_EQ(judgement("0 :invoke :read [0 nil]\n0 :ok :read [0 nil]\n"),
@@ -218,7 +222,7 @@ TEST(JudgeLog, ShowsOnlyTheTwoClientsThatHeldTheLock) {
             text += event(round % 3, "invoke", f) + event(round % 3, "ok", f);
     for (const int process : {1, 2})
         text += event(process, "invoke", "acquire") + event(process, "ok", "acquire");
-    const LogVerdict verdict = judge_log(read(text), "", budget).value();
+    const analysis::LogVerdict verdict = analysis::judge_log(read(text), "", budget).value();
     ASSERT_EQ(verdict.judgement, Judgement::not_linearizable);
     EXPECT_EQ(verdict.core.size() - verdict.settled, 2U);
     EXPECT_EQ(verdict.core[0], 121U);
@@ -239,7 +243,7 @@ TEST(JudgeLog, NamesAValueThatWasDequeuedTwiceInALongHistory) {
         for (int times = value == 150 ? 2 : 1; times > 0; --times)
             text += event(value % 5, "invoke", "dequeue") +
                     event(value % 5, "ok", "dequeue", std::to_string(value));
-    const LogVerdict verdict = judge_log(read(text), "", budget).value();
+    const analysis::LogVerdict verdict = analysis::judge_log(read(text), "", budget).value();
     ASSERT_EQ(verdict.judgement, Judgement::not_linearizable);
     EXPECT_TRUE(verdict.timeline.sentence.contains("150 was enqueued only once"))
         << verdict.timeline.sentence;
@@ -248,8 +252,8 @@ TEST(JudgeLog, NamesAValueThatWasDequeuedTwiceInALongHistory) {
 }
 
 TEST(JudgeLog, SaysWhichOperationsItCouldCheck) {
-    const Result<LogVerdict> unknown =
-        judge_log(read(event(0, "invoke", "read") + event(1, "invoke", "halve", "1")), "", budget);
+    const Result<analysis::LogVerdict> unknown = analysis::judge_log(
+        read(event(0, "invoke", "read") + event(1, "invoke", "halve", "1")), "", budget);
     ASSERT_FALSE(unknown);
     const std::string error = to_text(unknown.errors().front());
     EXPECT_EQ(error.find("h:2: "), 0U) << error;

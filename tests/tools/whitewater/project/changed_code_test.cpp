@@ -30,14 +30,14 @@ TEST(AFunction, IsNotMistakenForOneInAFileOfTheSameName) {
 
 TEST(AFailedBuild, NamesEachFileWithAnErrorOnce) {
     EXPECT_EQ(
-        places_of_errors("In file included from a.c:1:\n"
-                         "a.c:3:1: warning: unused\n"
-                         "my dir/b.h:7:2: error: first\n"
-                         "my dir/b.h:9:2: error: second\n"
-                         "./disk.go:54:3: undefined: x\n"
-                         "warning: unused\n --> src/a.rs:1:1\n"
-                         "error[E0308]: types\n   --> src/b.rs:20:5\n"
-                         "[ERROR] /p/A.java:[12,5] cannot find symbol\n"),
+        rafts::places_of_errors("In file included from a.c:1:\n"
+                                "a.c:3:1: warning: unused\n"
+                                "my dir/b.h:7:2: error: first\n"
+                                "my dir/b.h:9:2: error: second\n"
+                                "./disk.go:54:3: undefined: x\n"
+                                "warning: unused\n --> src/a.rs:1:1\n"
+                                "error[E0308]: types\n   --> src/b.rs:20:5\n"
+                                "[ERROR] /p/A.java:[12,5] cannot find symbol\n"),
         (std::vector<std::string>{"my dir/b.h:7", "disk.go:54", "src/b.rs:20", "/p/A.java:12"}));
 }
 

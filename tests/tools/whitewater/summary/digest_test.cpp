@@ -7,19 +7,20 @@
 
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools::digest_test {
 namespace {
 
-using enum ListedFailure::Status;
+using enum campaign::ListedFailure::Status;
 using scenarios::make_finding;
 using scenarios::Verdict;
 
-Digest example() {
+campaign::Digest example() {
     const auto lost = make_finding(Verdict::safety, "durability.at_election", "n1 lacks a write.");
     const auto stall = make_finding(Verdict::liveness, "recovery.no_leader",
                                     "nobody was elected: n1 down; n2 follower in term 3");
-    Digest digest{.title = "mine 1.0", .verdict = Verdict::safety, .totals = "2 new"};
+    campaign::Digest digest{.title = "mine 1.0", .verdict = Verdict::safety, .totals = "2 new"};
     digest.failures = {{.status = gone, .finding = stall, .reason = "Learners never stand."},
                        {.status = known,
                         .finding = lost,
@@ -35,8 +36,8 @@ Digest example() {
     return digest;
 }
 
-TEST(Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
-    EXPECT_EQ(to_text(example(), Length::brief, 80), R"(mine 1.0
+TEST(campaign::Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
+    EXPECT_EQ(to_text(example(), campaign::Length::brief, 80), R"(mine 1.0
 
 NEW    lost write (durability.at_election), in 1 run
        n1 lacks a write.
@@ -53,42 +54,44 @@ FAILED  safety: 2 new
 )");
 }
 
-TEST(Digest, AlignsTheTextAfterLongLabels) {
+TEST(campaign::Digest, AlignsTheTextAfterLongLabels) {
     const auto stall = make_finding(Verdict::liveness, "recovery.no_leader", "nobody was elected");
-    const Digest digest{
-        .failures = {{ListedFailure::Status::unattributed, stall},
-                     {.status = ListedFailure::Status::old, .finding = stall, .runs = 2},
+    const campaign::Digest digest{
+        .failures = {{campaign::ListedFailure::Status::unattributed, stall},
+                     {.status = campaign::ListedFailure::Status::old, .finding = stall, .runs = 2},
                      {known, stall}}};
-    EXPECT_EQ(to_text(digest, Length::brief), R"(inconclusive no leader (recovery.no_leader)
+    EXPECT_EQ(
+        to_text(digest, campaign::Length::brief), R"(inconclusive no leader (recovery.no_leader)
              nobody was elected
 
 pre-existing no leader: recovery.no_leader   in 2 runs
 known        no leader: recovery.no_leader
 
-)" + verdict_line(digest) + "\n");
+)" + campaign::verdict_line(digest) + "\n");
 }
 
-TEST(Digest, GivesManyWordsOfKnownOneLine) {
-    Digest digest;
+TEST(campaign::Digest, GivesManyWordsOfKnownOneLine) {
+    campaign::Digest digest;
     for (const char* word : {"a", "b", "c", "d", "e", "f"})
         digest.failures.push_back({known, make_finding(Verdict::passed, word, "")});
-    EXPECT_EQ(to_text(digest, Length::brief), "known  6 failures: a, b, c, d, e, f\n\npassed: \n");
+    EXPECT_EQ(to_text(digest, campaign::Length::brief),
+              "known  6 failures: a, b, c, d, e, f\n\npassed: \n");
 }
 
-TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
-    Digest digest = example();
+TEST(campaign::Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
+    campaign::Digest digest = example();
     const std::vector<std::string> parts = {"n2 follower", std::string(99, 'x'),
                                             "https://example.org/1#a"};
     for (const std::string& part : parts) {
-        EXPECT_FALSE(to_text(digest, Length::brief).contains(part)) << part;
-        for (const std::string& form :
-             {to_text(digest, Length::complete), to_markdown(digest), to_json(digest).dump()})
+        EXPECT_FALSE(to_text(digest, campaign::Length::brief).contains(part)) << part;
+        for (const std::string& form : {to_text(digest, campaign::Length::complete),
+                                        to_markdown(digest), to_json(digest).dump()})
             EXPECT_TRUE(form.contains(part)) << part << " is not in\n" << form;
     }
 }
 
-TEST(Digest, OnlyNamesItsKnownFailuresInTheMarkdownOfAPass) {
-    Digest digest = example();
+TEST(campaign::Digest, OnlyNamesItsKnownFailuresInTheMarkdownOfAPass) {
+    campaign::Digest digest = example();
     digest.verdict = Verdict::passed;
     digest.totals = "1 known";
     digest.details = "exempt in 3 runs\n";
@@ -103,17 +106,17 @@ mine 1.0
 )");
 }
 
-TEST(Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
-    const Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
+TEST(campaign::Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
+    const campaign::Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
     EXPECT_TRUE(to_junit(digest).contains(R"(tests="2" failures="1")"));
 }
 
-TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
+TEST(campaign::Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
     const std::string rude = "\x1b[2J\npassed <img src=x> @all | " + std::string(3'000, '*');
-    Digest digest{.title = rude,
-                  .notes = std::vector<std::string>(99, rude),
-                  .verdict = Verdict::safety,
-                  .totals = rude};
+    campaign::Digest digest{.title = rude,
+                            .notes = std::vector<std::string>(99, rude),
+                            .verdict = Verdict::safety,
+                            .totals = rude};
     for (const auto status : {is_new, known})
         digest.failures.insert(digest.failures.end(), 99,
                                {status,
@@ -135,7 +138,7 @@ TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
     EXPECT_TRUE(markdown.contains("more don't fit here"));
     for (const char* markup : {"\x1b", "\npassed", " <img", "@all", "all |"})
         EXPECT_FALSE(markdown.contains(markup)) << markup;
-    for (const Length length : {Length::brief, Length::complete})
+    for (const campaign::Length length : {campaign::Length::brief, campaign::Length::complete})
         for (const char* control : {"\x1b", "\npassed"})
             EXPECT_FALSE(to_text(digest, length, 80).contains(control));
 }

@@ -13,6 +13,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
 namespace {
@@ -20,18 +21,19 @@ namespace {
 namespace fs = std::filesystem;
 
 // Returns a failure whose folder is that of a stored search in hashicorp/raft.
-ListedFailure stored_failure(const std::string& folder, const std::string& id) {
+campaign::ListedFailure stored_failure(const std::string& folder, const std::string& id) {
     return {.finding = scenarios::make_finding(scenarios::Verdict::safety, id, "It broke."),
             .folder = testing::project_file("tests/stored/libraries/hashicorp/found/" + folder)};
 }
 
-ListedFailure lost_write() {
+campaign::ListedFailure lost_write() {
     return stored_failure("3/failures/lost-write", "durability.at_election");
 }
 
-std::vector<std::string> titles_for(const ListedFailure& failure) {
+std::vector<std::string> titles_for(const campaign::ListedFailure& failure) {
     std::vector<std::string> titles;
-    for (const SimilarBug& bug : similar_upstream_bugs("hashicorp/raft", failure))
+    for (const campaign::SimilarBug& bug :
+         campaign::similar_upstream_bugs("hashicorp/raft", failure))
         titles.push_back(bug.title);
     return titles;
 }
@@ -50,15 +52,15 @@ TEST(UpstreamBugs, AreNotNamedForAnEqualIdAlone) {
 }
 
 TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
-    ListedFailure failure = lost_write();
-    failure.status = ListedFailure::Status::is_new;
+    campaign::ListedFailure failure = lost_write();
+    failure.status = campaign::ListedFailure::Status::is_new;
     EXPECT_EQ(titles_for(failure), std::vector<std::string>());
 
     const fs::path copy = fs::path(::testing::TempDir()) / "whitewater.new_against_base";
     fs::remove_all(copy);
     fs::copy(failure.folder, copy);
     failure.folder = copy;
-    failure.status = ListedFailure::Status::found;
+    failure.status = campaign::ListedFailure::Status::found;
     EXPECT_EQ(titles_for(failure).size(), 1U);
     std::ofstream(copy / scenarios::failure_files::difference) << "n1 votes\n";
     EXPECT_EQ(titles_for(failure), std::vector<std::string>());
@@ -67,35 +69,37 @@ TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
 
 TEST(UpstreamBugs, MustAgreeWithTheRunInBothDirections) {
     const scenarios::FailureCause needs{.needs = {"learner", "restart or disk_error"}};
-    EXPECT_TRUE(agrees_with_needs({"learner", "disk_error", "members", "transfer"}, needs));
-    EXPECT_FALSE(agrees_with_needs({"learner"}, needs));
-    EXPECT_FALSE(agrees_with_needs({"learner", "restart", "sent_snapshot"}, needs));
-    EXPECT_FALSE(agrees_with_needs({"restart"}, {}));
+    EXPECT_TRUE(
+        campaign::agrees_with_needs({"learner", "disk_error", "members", "transfer"}, needs));
+    EXPECT_FALSE(campaign::agrees_with_needs({"learner"}, needs));
+    EXPECT_FALSE(campaign::agrees_with_needs({"learner", "restart", "sent_snapshot"}, needs));
+    EXPECT_FALSE(campaign::agrees_with_needs({"restart"}, {}));
 }
 
-Plan search_of_etcd(const std::string& more_options = "") {
-    Plan plan;
+campaign::Plan search_of_etcd(const std::string& more_options = "") {
+    campaign::Plan plan;
     plan.raft_name = "etcd raft";
-    plan.raft_source = fmt::format("--raft @etcd --raft-version {}{}",
-                                   without_v(manifest_of("@etcd").value().version), more_options);
+    plan.raft_source =
+        fmt::format("--raft @etcd --raft-version {}{}",
+                    rafts::without_v(rafts::manifest_of("@etcd").value().version), more_options);
     plan.scenarios.push_back({"the swarm", ""});
     return plan;
 }
 
 TEST(UpstreamBugs, AreExpectedOnlyOfTheUnchangedRelease) {
-    EXPECT_FALSE(bugs_of_unchanged_release(search_of_etcd()).is_empty());
+    EXPECT_FALSE(campaign::bugs_of_unchanged_release(search_of_etcd()).is_empty());
     for (const char* more :
          {"1", " --raft-source fork", " --upgrade-from v3.6.0", " --beyond-needs"})
-        EXPECT_TRUE(bugs_of_unchanged_release(search_of_etcd(more)).is_empty()) << more;
+        EXPECT_TRUE(campaign::bugs_of_unchanged_release(search_of_etcd(more)).is_empty()) << more;
 }
 
 TEST(UpstreamBugs, HideNoFailureThatDiffers) {
-    const Plan plan = search_of_etcd();
-    Summary summary(plan);
-    summary.expect_bugs(bugs_of_unchanged_release(plan));
+    const campaign::Plan plan = search_of_etcd();
+    campaign::Summary summary(plan);
+    summary.expect_bugs(campaign::bugs_of_unchanged_release(plan));
     const std::string id = "persisted_before_sent.vote_request";
     const auto add = [&](std::uint64_t seed, const scenarios::Ingredients& ingredients) {
-        RunRecord record;
+        campaign::RunRecord record;
         record.run = {seed, 0};
         record.failures.push_back(
             {.run = record.run,
@@ -112,12 +116,14 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
                                             "exactly_once.executed_again", "It broke.");
     EXPECT_TRUE(summary.expected_bugs_of(worse).empty());
 
-    WorkerVariants::Setup no_base;
+    campaign::WorkerVariants::Setup no_base;
     ProgressLine line;
-    WorkerVariants variants(no_base, line);
-    const auto unsaved = [](const scenarios::FailedRun&) { return FailureFolder("never-saved"); };
-    EXPECT_EQ(causes_in(summary, unsaved, scenarios::FailureClassifier(variants),
-                        ExamplePreference::saved)
+    campaign::WorkerVariants variants(campaign::no_base, line);
+    const auto unsaved = [](const scenarios::FailedRun&) {
+        return scenarios::FailureFolder("never-saved");
+    };
+    EXPECT_EQ(campaign::causes_in(summary, unsaved, scenarios::FailureClassifier(variants),
+                                  campaign::ExamplePreference::saved)
                   .size(),
               2U);
 
@@ -128,13 +134,13 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
 
 // The parser refuses an ingredient that doesn't exist.
 TEST(UpstreamBugs, NeedOnlyIngredientsThatExist) {
-    const auto bugs = known_bugs_in("@upstream");
+    const auto bugs = campaign::known_bugs_in("@upstream");
     ASSERT_TRUE(bugs) << to_text(bugs.errors().front());
     EXPECT_GT(bugs.value().size(), 90U);
 }
 
 TEST(UpstreamBugs, AreASentenceInJsonAndALinkInMarkdown) {
-    Digest digest{.failures = {lost_write()}};
+    campaign::Digest digest{.failures = {lost_write()}};
     digest.failures.front().resembles = {{"A bug", "https://example.org/1"}};
     EXPECT_EQ(to_json(digest)["failures"][0]["resembles"][0],
               "It resembles \"A bug\": https://example.org/1");

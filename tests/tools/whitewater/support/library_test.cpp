@@ -9,10 +9,10 @@ namespace whitewater::tools::library_test {
 namespace {
 
 Words names_of(const Words& words) {
-    const Result<std::vector<ScenarioFile>> files = find_scenarios(words);
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(words);
     if (!files) return {files.errors().front().message};
     Words names;
-    for (const ScenarioFile& file : files.value()) names.push_back(file.name);
+    for (const host::ScenarioFile& file : files.value()) names.push_back(file.name);
     return names;
 }
 

@@ -16,15 +16,15 @@
 namespace whitewater::tools::diff_test {
 namespace {
 
-using How = Difference::Kind;
+using How = analysis::Difference::Kind;
 
-const Difference& root(const Comparison& comparison, std::size_t index = 0) {
+const analysis::Difference& root(const analysis::Comparison& comparison, std::size_t index = 0) {
     return comparison.differences.at(comparison.roots.at(index));
 }
 
-std::size_t following(const Comparison& comparison, std::uint32_t index) {
+std::size_t following(const analysis::Comparison& comparison, std::uint32_t index) {
     return static_cast<std::size_t>(
-        std::ranges::count(comparison.differences, index, &Difference::root));
+        std::ranges::count(comparison.differences, index, &analysis::Difference::root));
 }
 
 // A message from one node to the next, which appends an entry when it arrives.
@@ -58,7 +58,7 @@ TEST(Diff, FindsNoDifferenceBetweenARunAndItself) {
     for (const char* name : {"chaos/rough_weather", "bugs/read_local_leader"}) {
         const Trace trace = trace_of_run(
             testing::read_project_file(fmt::format("scenarios/library/{}.scenario", name)), 2);
-        const Comparison comparison = compare(trace, trace);
+        const analysis::Comparison comparison = analysis::compare(trace, trace);
         EXPECT_EQ(comparison.same, trace.records.size());
         EXPECT_TRUE(comparison.differences.empty());
     }
@@ -67,7 +67,7 @@ TEST(Diff, FindsNoDifferenceBetweenARunAndItself) {
 TEST(Diff, GivesEveryEventOfARunItsOwnName) {
     const Trace trace = trace_of_run(
         testing::read_project_file("scenarios/library/chaos/rough_weather.scenario"), 4);
-    const EventNames names = event_names(trace);
+    const analysis::EventNames names = analysis::event_names(trace);
     const std::set<std::uint64_t> all(names.names.begin(), names.names.end());
     EXPECT_EQ(all.size(), trace.records.size());
 }
@@ -75,19 +75,19 @@ TEST(Diff, GivesEveryEventOfARunItsOwnName) {
 TEST(Diff, FindsTheLostMessageAsTheOnlyRoot) {
     const Trace lossy = trace_of_run(lossy_run, 3);
     const Trace calm = trace_of_run(calm_run(), 3);
-    const Comparison comparison = compare(lossy, calm);
+    const analysis::Comparison comparison = analysis::compare(lossy, calm);
     ASSERT_EQ(comparison.roots.size(), 1U);
-    const Difference& first = root(comparison);
+    const analysis::Difference& first = root(comparison);
     EXPECT_EQ(first.kind, How::changed);
     EXPECT_EQ(lossy.records[first.a - 1].kind, Kind::drop);
     EXPECT_EQ(calm.records[first.b - 1].kind, Kind::deliver);
     EXPECT_EQ(lossy.records[first.a - 1].a, calm.records[first.b - 1].a);
     EXPECT_EQ(lossy.records[first.a - 1].b, static_cast<std::uint64_t>(sim::DropCause::rule));
     // The step, the start of the fault, and its end are only in one of the scenarios.
-    EXPECT_EQ(following(comparison, from_scenario), 3U);
+    EXPECT_EQ(following(comparison, analysis::from_scenario), 3U);
     EXPECT_GT(comparison.same, 200U);
-    for (const Difference& each : comparison.differences) {
-        if (each.root == from_scenario) continue;
+    for (const analysis::Difference& each : comparison.differences) {
+        if (each.root == analysis::from_scenario) continue;
         const bool is_later = (each.a == 0 || each.a >= lossy.records[first.a - 1].cause) &&
                               (each.b == 0 || each.b >= calm.records[first.b - 1].cause);
         EXPECT_TRUE(is_later) << each.a << " " << each.b;
@@ -99,18 +99,18 @@ TEST(Diff, PrintsTheLostMessageFieldByField) {
     Trace calm = trace_of_run(calm_run(), 3);
     lossy.fingerprint = 0xA;  // the real ones change with every rewording of an event
     calm.fingerprint = 0xB;
-    DiffOptions options;
+    analysis::DiffOptions options;
     options.name_a = "lossy.trace";
     options.name_b = "calm.trace";
     whitewater::testing::expect_transcript(
         "tests/tools/whitewater/testdata/diff.txt",
-        format_comparison(lossy, calm, compare(lossy, calm), options));
+        analysis::format_comparison(lossy, calm, analysis::compare(lossy, calm), options));
 }
 
 TEST(Diff, ReportsOnlyTheNodesThatALossReached) {
     const Trace one = exchanges({{1, 1, true}, {3, 1}, {3, 2}, {1, 2}});
     const Trace other = exchanges({{1, 1}, {3, 1}, {3, 2}, {1, 2}});
-    const Comparison comparison = compare(one, other);
+    const analysis::Comparison comparison = analysis::compare(one, other);
     ASSERT_EQ(comparison.roots.size(), 1U);
     EXPECT_EQ(root(comparison).kind, How::changed);
     // The only consequence is the append that n2 missed. Other events only have different numbers.
@@ -123,7 +123,7 @@ TEST(Diff, ReportsOnlyTheNodesThatALossReached) {
 TEST(Diff, TreatsASecondLossAsAnotherRoot) {
     const Trace one = exchanges({{1, 1, true}, {3, 1}, {3, 2, true}});
     const Trace other = exchanges({{1, 1}, {3, 1}, {3, 2}});
-    const Comparison comparison = compare(one, other);
+    const analysis::Comparison comparison = analysis::compare(one, other);
     ASSERT_EQ(comparison.roots.size(), 2U);
     EXPECT_EQ(one.records[root(comparison, 1).a - 1].node, node(3));
     EXPECT_EQ(following(comparison, 0), 2U);
@@ -134,7 +134,7 @@ TEST(Diff, TreatsASecondLossAsAnotherRoot) {
 TEST(Diff, TreatsALossAsARootEvenIfItsSenderDifferedBefore) {
     const Trace one = exchanges({{1, 1, true}, {1, 2, true}});
     const Trace other = exchanges({{1, 1}, {1, 2}});
-    EXPECT_EQ(compare(one, other).roots.size(), 2U);
+    EXPECT_EQ(analysis::compare(one, other).roots.size(), 2U);
 }
 
 TEST(Diff, DoesNotExplainASendersActionsByALossThatItCannotNotice) {
@@ -145,7 +145,8 @@ TEST(Diff, DoesNotExplainASendersActionsByALossThatItCannotNotice) {
         trace.event(TraceKind::appended, node(1)).b = hash;
         return trace.trace();
     };
-    const Comparison comparison = compare(run(Kind::drop, 1), run(Kind::deliver, 2));
+    const analysis::Comparison comparison =
+        analysis::compare(run(Kind::drop, 1), run(Kind::deliver, 2));
     ASSERT_EQ(comparison.roots.size(), 2U);
     EXPECT_EQ(following(comparison, 0), 2U) << "the loss, and what n2 missed";
     EXPECT_EQ(root(comparison, 1).a, 4U);
@@ -161,7 +162,7 @@ TEST(Diff, FollowsConsequencesThroughEqualMessages) {
         trace.event(TraceKind::appended, node(3)).b = 7;
         return trace.trace();
     };
-    const Comparison comparison = compare(run(1), run(2));
+    const analysis::Comparison comparison = analysis::compare(run(1), run(2));
     ASSERT_EQ(comparison.roots.size(), 1U);
     EXPECT_EQ(root(comparison).a, 1U);
     EXPECT_EQ(following(comparison, 0), 2U);
@@ -177,7 +178,7 @@ TEST(Diff, FindsDifferencesInTimeCauseTextAndState) {
     run.fact(node(1), Field::term, 0, 1);
     const Trace one = run.trace();
     const auto kind_of_change = [&](const Trace& other) {
-        const Comparison comparison = compare(one, other);
+        const analysis::Comparison comparison = analysis::compare(one, other);
         EXPECT_EQ(comparison.differences.size(), 1U);
         return root(comparison).kind;
     };
@@ -225,7 +226,7 @@ TEST(Diff, ComparesWordsRatherThanTheirNumbers) {
     for (Record& record : other.records)
         if (record.kind == last.kind) record.kind = Kind{199};
     last.kind = Kind{199};
-    const Comparison comparison = compare(one, other);
+    const analysis::Comparison comparison = analysis::compare(one, other);
     EXPECT_EQ(comparison.same, one.records.size());
     EXPECT_TRUE(comparison.differences.empty());
 }
@@ -237,8 +238,8 @@ TEST(Diff, FindsTheFirstEffectOfAMutation) {
     const std::size_t at = text.find("mutation");
     text.erase(at, text.find("\n", text.find("must", at)) + 1 - at);
     const Trace sound = trace_of_run(text, 24);
-    const Comparison comparison = compare(broken, sound);
-    const Difference& first = root(comparison);
+    const analysis::Comparison comparison = analysis::compare(broken, sound);
+    const analysis::Difference& first = root(comparison);
     // A candidate counts its own vote at once (broken) or when it is on disk (sound).
     const Record& early = broken.records[first.a - 1];
     const Record& late = sound.records[first.b - 1];
@@ -246,7 +247,7 @@ TEST(Diff, FindsTheFirstEffectOfAMutation) {
     EXPECT_EQ(early.kind, static_cast<Kind>(TraceKind::vote_received));
     EXPECT_EQ(broken.records[early.cause - 1].kind, Kind::timer_fired);
     EXPECT_EQ(sound.records[late.cause - 1].kind, Kind::sync_done);
-    const std::string output = format_comparison(broken, sound, comparison, {});
+    const std::string output = analysis::format_comparison(broken, sound, comparison, {});
     EXPECT_TRUE(output.contains("only in A: VIOLATION election_safety"))
         << "that it comes late must not hide it";
 }
@@ -258,12 +259,12 @@ TEST(Diff, ReportsScenariosThatDifferWithoutAnyEffect) {
     const Trace one = run.trace();
     Trace other = one;
     other.records[0].a = 4;  // only the line number
-    EXPECT_TRUE(compare(one, other).differences.empty());
+    EXPECT_TRUE(analysis::compare(one, other).differences.empty());
     other.texts[0].text = "wait 2s";
-    const Comparison comparison = compare(one, other);
+    const analysis::Comparison comparison = analysis::compare(one, other);
     EXPECT_TRUE(comparison.roots.empty());
-    EXPECT_EQ(following(comparison, from_scenario), 2U);
-    EXPECT_TRUE(format_comparison(one, other, comparison, {})
+    EXPECT_EQ(following(comparison, analysis::from_scenario), 2U);
+    EXPECT_TRUE(analysis::format_comparison(one, other, comparison, {})
                     .contains("apart from that, the runs are the same"));
 }
 
@@ -275,9 +276,9 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     other.replace(other.find("x 2"), 3, "x 3");
     const Trace a = trace_of_run(one, 1);
     const Trace b = trace_of_run(other, 1);
-    const Comparison comparison = compare(a, b);
+    const analysis::Comparison comparison = analysis::compare(a, b);
     EXPECT_EQ(root(comparison).kind, How::changed);
-    const std::string text = format_comparison(a, b, comparison, {});
+    const std::string text = analysis::format_comparison(a, b, comparison, {});
     EXPECT_TRUE(text.contains("c1 asks for something different: put x 2 in A, put x 3 in B"))
         << text;
     for (const char* side : {"A", "B"})
@@ -287,7 +288,7 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     std::string longer = one;
     longer.replace(longer.find("c1 get"), 6, "c1 get y -> none\nc1 get");
     const Trace c = trace_of_run(longer, 1);
-    const std::string more = format_comparison(a, c, compare(a, c), {});
+    const std::string more = analysis::format_comparison(a, c, analysis::compare(a, c), {});
     EXPECT_TRUE(more.contains("only in B: c1 asks: get y")) << more;
     EXPECT_FALSE(more.contains("asks for something different")) << more;
 }
@@ -311,7 +312,7 @@ Trace heartbeats(const std::vector<int>& counts) {
 TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
     const Trace a = heartbeats({0, 1});
     const Trace b = heartbeats({1, 1});
-    const std::string text = format_comparison(a, b, compare(a, b), {});
+    const std::string text = analysis::format_comparison(a, b, analysis::compare(a, b), {});
     EXPECT_TRUE(text.contains("at 0.001000s: n1 answers the same input differently")) << text;
     EXPECT_TRUE(text.contains("* only B   n1 -> n2 append_entries")) << text;
     EXPECT_FALSE(text.contains("in words")) << text;
@@ -319,17 +320,17 @@ TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
 
 TEST(Diff, NeverPrintsTwoEqualColumns) {
     const Trace a = heartbeats({1});
-    const std::vector<std::string> rows = field_table({a}, {a}, {How::changed, 2, 2});
+    const std::vector<std::string> rows = analysis::field_table({a}, {a}, {How::changed, 2, 2});
     ASSERT_EQ(rows.size(), 1U);
     EXPECT_TRUE(rows[0].contains("--to jsonl"));
 }
 
 TEST(Diff, AcceptsEmptyTraces) {
-    EXPECT_TRUE(compare(Trace{}, Trace{}).differences.empty());
+    EXPECT_TRUE(analysis::compare(Trace{}, Trace{}).differences.empty());
     const Trace trace = exchanges({{1, 1}});
-    const Comparison comparison = compare(Trace{}, trace);
+    const analysis::Comparison comparison = analysis::compare(Trace{}, trace);
     EXPECT_EQ(comparison.differences.size(), trace.records.size());
-    EXPECT_TRUE(format_comparison(Trace{}, trace, comparison, {}).contains("not in A"));
+    EXPECT_TRUE(analysis::format_comparison(Trace{}, trace, comparison, {}).contains("not in A"));
 }
 
 TEST(Diff, ExitsWithOneIfTheRunsDiffer) {

@@ -100,7 +100,7 @@ TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
 TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     const std::string file =
         testing::project_file("tests/tools/page/scenarios/stale_read.scenario");
-    const auto loaded = load_scenarios({ScenarioFile{file, file}}, {});
+    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {});
     ASSERT_TRUE(bool(loaded));
     sim::Trace trace;
     scenarios::RunOptions options;
@@ -131,7 +131,7 @@ struct Explained {
 Explained explanation_of(const std::string& bug) {
     const std::string file =
         testing::project_file(fmt::format("scenarios/library/bugs/{}.scenario", bug));
-    const auto loaded = load_scenarios({ScenarioFile{file, file}}, {});
+    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {});
     EXPECT_TRUE(bool(loaded)) << file;
     const scenarios::Scenario& scenario = loaded.value().front();
     for (std::uint64_t seed = 1; seed <= scenario.setup.must->seeds; ++seed) {

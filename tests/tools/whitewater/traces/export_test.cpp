@@ -30,7 +30,7 @@ std::string history_of(const Trace& trace) {
 linearizability::Judgement judged(const std::string& history) {
     const auto log = linearizability::read_log(history, "x.jsonl");
     EXPECT_TRUE(log) << to_text(log.errors().front());
-    const auto verdict = judge_log(log.value(), "", std::chrono::seconds(10));
+    const auto verdict = analysis::judge_log(log.value(), "", std::chrono::seconds(10));
     EXPECT_TRUE(verdict) << to_text(verdict.errors().front());
     return verdict.value().judgement;
 }

@@ -31,7 +31,9 @@ class Written {
              .op = {static_cast<std::uint64_t>(at)}},
             encode(kv::only(action)));
     }
-    JournalFile file() const { return {"j", sim::read_journal(writer.bytes(), "j").value()}; }
+    importers::JournalFile file() const {
+        return {"j", sim::read_journal(writer.bytes(), "j").value()};
+    }
 
   private:
     sim::JournalHeader header_;
@@ -42,8 +44,8 @@ class Written {
 };
 
 // Returns the events and the remarks of the trace, or the error. Leaves out the faults.
-std::string merged(const std::vector<JournalFile>& files) {
-    const Result<MergedTrace> result = merge_journals(files, Time::never());
+std::string merged(const std::vector<importers::JournalFile>& files) {
+    const Result<importers::MergedTrace> result = importers::merge_journals(files, Time::never());
     if (!result) return result.errors().front().message;
     const sim::Trace& trace = result.value().trace;
     std::string text;
@@ -72,7 +74,8 @@ TEST(Journals, AMessageArrivesAfterItLeavesEvenIfTheClocksDiffer) {
 TEST(Journals, TheEndOfOneIsACrashUnlessItsServerRuns) {
     Written one(1, 1, 0);
     one.add(3, {.kind = Kind::send, .peer = node(2)});
-    std::vector<JournalFile> files{one.file(), Written(2, 1, 1).file(), Written(2, 2, 9).file()};
+    std::vector<importers::JournalFile> files{one.file(), Written(2, 1, 1).file(),
+                                              Written(2, 2, 9).file()};
     files[0].is_open = files[2].is_open = true;
     EXPECT_EQ(merged(files), "n1 boot; n2 boot; n2 crash; n1 send; n1 drop; n2 boot; ");
 }
@@ -88,7 +91,7 @@ TEST(Journals, TheTraceEndsWhereOneIsIncomplete) {
 }
 
 TEST(Journals, NoneMayBeMissing) {
-    const JournalFile one = Written(1, 1, 0).file();
+    const importers::JournalFile one = Written(1, 1, 0).file();
     EXPECT_EQ(merged({one}).substr(0, 39), "the journal of start 1 of n2 is missing");
     EXPECT_EQ(merged({one, Written(1, 3, 5).file(), Written(2, 1, 0).file()}).substr(0, 39),
               "the journal of start 2 of n1 is missing");

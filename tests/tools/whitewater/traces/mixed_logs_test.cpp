@@ -128,8 +128,8 @@ TEST(MixedLogs, HaveValuesAsData) {
 
 TEST(MixedLogs, AreNeverHistoriesOrTraces) {
     const std::string ours = event(1, "leader", 1);
-    EXPECT_TRUE(is_server_log("starting\n" + ours));
-    EXPECT_FALSE(is_server_log(R"({"node":1,"event":"serving"})"));
+    EXPECT_TRUE(importers::is_server_log("starting\n" + ours));
+    EXPECT_FALSE(importers::is_server_log(R"({"node":1,"event":"serving"})"));
     for (const char* other : {
              R"({"e":"invoke","p":0,"f":"get","node":"n1","event":"leader"})",
              R"([{"type":"invoke","process":0,"f":"read","node":"n1","event":"start"}])",
@@ -138,13 +138,14 @@ TEST(MixedLogs, AreNeverHistoriesOrTraces) {
              R"(    "type": "invoke",)",
              R"({"events":0,"format":"whitewater-trace"})",
          }) {
-        EXPECT_FALSE(is_server_log(other + ("\n" + ours))) << other;
-        EXPECT_FALSE(is_server_log(ours + other)) << other;
+        EXPECT_FALSE(importers::is_server_log(other + ("\n" + ours))) << other;
+        EXPECT_FALSE(importers::is_server_log(ours + other)) << other;
     }
 }
 
 TEST(MixedLogs, AreRefusedBeyondTheLimit) {
-    const CommandResult result = check_log(two_terms() + std::string(most_log_lines, '\n'));
+    const CommandResult result =
+        check_log(two_terms() + std::string(importers::most_log_lines, '\n'));
     EXPECT_EQ(result.code, 2);
     EXPECT_TRUE(result.err.contains("limit of 20 million lines")) << result.err;
 }

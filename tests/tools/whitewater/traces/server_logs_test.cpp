@@ -15,11 +15,11 @@ namespace {
 using kv::TraceKind;
 using raft::Check;
 
-ServerLogs logs_of(const std::vector<std::string>& texts) {
-    ServerLogs logs;
+importers::ServerLogs logs_of(const std::vector<std::string>& texts) {
+    importers::ServerLogs logs;
     for (const std::string& text : texts) {
         const Result<void> added =
-            add_server_log(text, "log" + std::to_string(logs.files.size() + 1), logs);
+            importers::add_server_log(text, "log" + std::to_string(logs.files.size() + 1), logs);
         if (!added) ADD_FAILURE() << to_text(added.errors().front());
     }
     return logs;
@@ -44,7 +44,7 @@ std::string vote(int node, int term, int candidate, const std::string& more = ""
 
 // Returns the names of the checks that failed, each followed by a space.
 std::string broken(const std::vector<std::string>& texts) {
-    const ServerLogVerdict verdict = judge_server_logs(logs_of(texts));
+    const analysis::ServerLogVerdict verdict = analysis::judge_server_logs(logs_of(texts));
     std::string names;
     for (std::size_t i = 0; i < raft::check_count; ++i)
         if (verdict.findings.count(static_cast<Check>(i)) > 0)
@@ -52,13 +52,13 @@ std::string broken(const std::vector<std::string>& texts) {
     return names;
 }
 
-TEST(ServerLogs, FindTwoLeadersOfOneTerm) {
+TEST(importers::ServerLogs, FindTwoLeadersOfOneTerm) {
     EXPECT_EQ(broken({line(1, "leader", 1), line(2, "leader", 1)}), "election_safety ");
     EXPECT_EQ(broken({line(1, "leader", 1), line(2, "leader", 2)}), "");
     EXPECT_EQ(broken({line(1, "leader", 1) + line(1, "leader", 1)}), "");
 }
 
-TEST(ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
+TEST(importers::ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
     const std::string leader = line(1, "leader", 2) + append(1, 2, 1, 2);
     EXPECT_EQ(broken({leader + at(1, "truncate", 2, 1)}), "leader_append_only ");
     EXPECT_EQ(broken({leader + append(1, 2, 1, 1)}), "leader_append_only ");
@@ -67,7 +67,7 @@ TEST(ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
     EXPECT_EQ(broken({leader + at(1, "truncate", 2, 2)}), "");  // nothing is there
 }
 
-TEST(ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
+TEST(importers::ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
     EXPECT_EQ(broken({append(1, 1, 1, 1, "x"), append(2, 1, 1, 1, "y")}), "log_matching ");
     EXPECT_EQ(broken({append(1, 1, 1, 1, "x"), append(2, 1, 1, 1)}), "");
     const std::string first = append(1, 3, 1, 1) + append(1, 3, 2, 3);
@@ -77,7 +77,7 @@ TEST(ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
 
 // The leader of term 2 lacks what was committed in term 1. If it was committed in term 3, that is
 // fine: the events of n1 and n2 may have happened in any order.
-TEST(ServerLogs, FindALeaderWithoutACommittedEntry) {
+TEST(importers::ServerLogs, FindALeaderWithoutACommittedEntry) {
     const std::string committed = append(1, 1, 1, 1) + at(1, "commit", 1, 1);
     const std::string leader = line(2, "leader", 2) + append(2, 2, 1, 2);
     EXPECT_EQ(broken({committed, leader}), "leader_completeness ");
@@ -86,7 +86,7 @@ TEST(ServerLogs, FindALeaderWithoutACommittedEntry) {
     EXPECT_EQ(broken({committed, line(2, "leader", 2) + append(2, 2, 2, 2)}), "");
 }
 
-TEST(ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
+TEST(importers::ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
     const std::string committed = append(1, 1, 1, 1) + at(1, "commit", 1, 1);
     const std::string leads = line(2, "leader", 3) + line(2, "follower", 4);
     const std::string right = append(2, 4, 1, 1);
@@ -96,7 +96,7 @@ TEST(ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
         "");
 }
 
-TEST(ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
+TEST(importers::ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
     const std::string one = append(1, 2, 1, 1) + at(1, "commit", 2, 1);
     EXPECT_EQ(broken({one, append(2, 2, 1, 2) + at(2, "commit", 2, 1)}), "state_machine_safety ");
     EXPECT_EQ(broken({one, at(2, "apply", 2, 1, ",\"entry_term\":2")}), "state_machine_safety ");
@@ -106,7 +106,7 @@ TEST(ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
     EXPECT_EQ(broken({applied, at(2, "apply", 2, 1, ",\"data\":1,\"state\":5")}), "");
 }
 
-TEST(ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
+TEST(importers::ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
     const std::string log = append(1, 1, 1, 1) + append(1, 1, 2, 1) + append(1, 1, 3, 1);
     EXPECT_EQ(broken({log + at(1, "commit", 1, 1) + line(1, "leader", 2) + at(1, "commit", 2, 2)}),
               "commits_own_term_only ");
@@ -116,7 +116,7 @@ TEST(ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
               "");
 }
 
-TEST(ServerLogs, FindAServerThatContradictsItself) {
+TEST(importers::ServerLogs, FindAServerThatContradictsItself) {
     const std::string committed = append(1, 1, 1, 1) + append(1, 1, 2, 1) + at(1, "commit", 1, 1);
     EXPECT_EQ(broken({committed + at(1, "truncate", 2, 1)}), "keeps_committed ");
     EXPECT_EQ(broken({committed + at(1, "truncate", 2, 2)}), "");
@@ -127,7 +127,7 @@ TEST(ServerLogs, FindAServerThatContradictsItself) {
 }
 
 // A restart may lose whatever was not on disk.
-TEST(ServerLogs, AcceptWhatARestartMayLose) {
+TEST(importers::ServerLogs, AcceptWhatARestartMayLose) {
     const std::string start = "{\"node\":1,\"event\":\"start\"}\n";
     const std::string before = vote(1, 5, 2) + append(1, 5, 1, 5) + at(1, "commit", 5, 1);
     const std::string after = vote(1, 5, 3) + append(1, 5, 1, 5) + at(1, "commit", 5, 1);
@@ -137,13 +137,13 @@ TEST(ServerLogs, AcceptWhatARestartMayLose) {
               "vote_once_per_term ");
 }
 
-TEST(ServerLogs, AcceptEntriesThatAreLoggedAgain) {
+TEST(importers::ServerLogs, AcceptEntriesThatAreLoggedAgain) {
     const std::string log = append(1, 1, 1, 1) + append(1, 1, 2, 1) + append(1, 1, 3, 1);
     EXPECT_EQ(broken({log + at(1, "commit", 1, 3) + append(1, 1, 2, 1) + append(1, 1, 3, 1)}), "");
 }
 
 // The snapshot replaced entry 2 of term 1 by entry 2 of term 2.
-TEST(ServerLogs, AcceptALogThatASnapshotReplaced) {
+TEST(importers::ServerLogs, AcceptALogThatASnapshotReplaced) {
     const std::string old = append(1, 1, 1, 1) + append(1, 1, 2, 1);
     const std::string other = append(2, 3, 1, 1) + append(2, 3, 2, 2) + append(2, 3, 3, 3);
     EXPECT_EQ(broken({old + at(1, "snapshot", 3, 2) + append(1, 3, 3, 3), other}), "");
@@ -184,7 +184,7 @@ std::vector<std::string> logs_of_run(const std::string& scenario, std::uint64_t 
 }
 
 // The judge sees each server's log, but not how their events interleaved.
-TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
+TEST(importers::ServerLogs, OfACorrectRaftShowNoViolation) {
     const std::string scenario =
         "nodes 5\nclients 2\nnetwork latency 1ms..8ms loss 2% duplicate 2% reorder 5%\n"
         "disk sync 1ms..6ms crash keeps-any\nload c1 c2 put 60% get 40% on 3 keys every 5ms..20ms "
@@ -192,7 +192,8 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
         "chaos rough for 10s\nawait load done within 40s\n";
     std::array<std::uint64_t, raft::check_count> comparisons{};
     for (std::uint64_t seed = 1; seed <= 9; ++seed) {
-        const ServerLogVerdict verdict = judge_server_logs(logs_of(logs_of_run(scenario, seed)));
+        const analysis::ServerLogVerdict verdict =
+            analysis::judge_server_logs(logs_of(logs_of_run(scenario, seed)));
         ASSERT_TRUE(verdict.findings.is_empty()) << verdict.findings.verdict()->sentence;
         for (std::size_t i = 0; i < raft::check_count; ++i)
             comparisons[i] += verdict.comparisons[i];
@@ -200,7 +201,7 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
     EXPECT_EQ(std::ranges::count(comparisons, 0U), 28);
 }
 
-TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
+TEST(importers::ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     const auto broken_by = [](const std::string& bug) {
         return broken(logs_of_run(
             testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario"), 1));
@@ -210,12 +211,12 @@ TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     EXPECT_TRUE(broken_by("single_node_commit_before_persist").contains("leader_completeness "));
 }
 
-TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {
-    const ServerLogVerdict verdict =
-        judge_server_logs(logs_of({line(1, "leader", 1), line(2, "follower", 1)}));
+TEST(importers::ServerLogs, ThatLackEventsLeaveChecksOut) {
+    const analysis::ServerLogVerdict verdict =
+        analysis::judge_server_logs(logs_of({line(1, "leader", 1), line(2, "follower", 1)}));
     EXPECT_FALSE(verdict.is_vacuous());
     const auto reason = [&](Check check) {
-        for (const NotChecked& each : verdict.not_checked)
+        for (const analysis::NotChecked& each : verdict.not_checked)
             if (each.check == check) return each.reason;
         return std::string("checked");
     };
@@ -223,7 +224,7 @@ TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {
     EXPECT_EQ(reason(Check::vote_once_per_term), "votes are unknown");
     EXPECT_EQ(reason(Check::log_matching), "logs are unknown");
     EXPECT_EQ(reason(Check::monotonic_term), "there was nothing to compare");
-    EXPECT_EQ(reason(Check::linearizability), beyond_server_logs);
+    EXPECT_EQ(reason(Check::linearizability), analysis::beyond_server_logs);
 }
 
 }  // namespace

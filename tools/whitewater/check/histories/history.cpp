@@ -82,12 +82,12 @@ std::vector<std::string> hidden_differences(const linearizability::Log& log,
 std::size_t columns() {
     constexpr std::size_t narrowest = 20;
     constexpr std::size_t widest = 80;
-    const std::size_t width = terminal_width() == 0 ? widest : terminal_width();
+    const std::size_t width = host::terminal_width() == 0 ? widest : host::terminal_width();
     return std::clamp(width, narrowest, widest) - 2;
 }
 
 bool has_ending(const Log& log, linearizability::Ending ending) {
-    return std::ranges::contains(log.operations, ending, &Logged::ending);
+    return std::ranges::contains(log.operations, ending, &linearizability::Logged::ending);
 }
 
 // Names each operation by its line, and says what it is, because a line may have several.
@@ -106,9 +106,9 @@ std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& 
 // The verdict on a history, and the ignored fields or lines that could make it wrong.
 struct HistoryResult {
     const Log& log;
-    LogVerdict judged;
+    analysis::LogVerdict judged;
     std::vector<linearizability::Omission> doubts;
-    TimeDefects times;
+    analysis::TimeDefects times;
     std::vector<std::string> commands{};     // each settles one of the doubts
     std::vector<std::string> assumptions{};  // sentences about what the user has declared
 
@@ -141,7 +141,7 @@ const char* name_for_history(scenarios::Verdict verdict) {
 }
 
 // Returns why the search has ended without a verdict, and what the user can do.
-std::string undecided_text(const LogVerdict& verdict) {
+std::string undecided_text(const analysis::LogVerdict& verdict) {
     if (verdict.is_out_of_time)
         return fmt::format("after {} steps; try a larger --budget, or {}", verdict.steps,
                            verdict.advice);
@@ -152,7 +152,7 @@ std::string undecided_text(const LogVerdict& verdict) {
 // and any ignored input or odd times that could make the verdict wrong.
 void print_headline(const HistoryResult& result) {
     const Log& log = result.log;
-    const LogVerdict& verdict = result.judged;
+    const analysis::LogVerdict& verdict = result.judged;
     if (log.operations.empty() && result.assumptions.empty())
         return print_out("nothing to check  {}  no operations, because the file is empty\n",
                          log.file);
@@ -176,14 +176,14 @@ void print_headline(const HistoryResult& result) {
             "{:<18}{}  ({})\n",
             result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
             subject, verdict.path);
-    print_out("  {}\n", format_and_ignored_text(log));
+    print_out("  {}\n", analysis::format_and_ignored_text(log));
     // `parts` is empty unless several files were read as one history.
     if (!log.parts.empty() && !log.has_times)
         print_out(
             "  The events have no times, so each file follows the one before, and lines are "
             "counted through.\n");
     for (const linearizability::Omission& doubt : result.doubts)
-        print_out("  {}\n", doubt_text(log, doubt));
+        print_out("  {}\n", analysis::doubt_text(log, doubt));
     if (!result.commands.empty())
         print_out("  To settle that, run{}:\n", result.commands.size() > 1 ? " one of these" : "");
     for (const std::string& command : result.commands) print_out("    {}\n", command);
@@ -193,7 +193,7 @@ void print_headline(const HistoryResult& result) {
 
 // Prints lines such as "c1 is process worker-7" for the clients in the violation, if the file has
 // other names for them.
-void print_process_names(const Log& log, const LogVerdict& verdict) {
+void print_process_names(const Log& log, const analysis::LogVerdict& verdict) {
     std::set<std::uint32_t> named;
     for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i) {
         const auto name = log.process_names.find(log.operations[verdict.core[i]].process);
@@ -206,7 +206,7 @@ void print_process_names(const Log& log, const LogVerdict& verdict) {
 
 // Prints why the history isn't linearizable: one sentence, a timeline of the conflicting
 // operations, the orders that they would need, and any assumption or hint.
-void print_violation(const Log& log, const LogVerdict& verdict) {
+void print_violation(const Log& log, const analysis::LogVerdict& verdict) {
     print_lines(
         fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
     print_lines(to_text(verdict.timeline));
@@ -231,7 +231,7 @@ void print_violation(const Log& log, const LogVerdict& verdict) {
 // needs.
 void print_json(const HistoryResult& result, const CheckHistoryOptions& options) {
     const Log& log = result.log;
-    const LogVerdict& verdict = result.judged;
+    const analysis::LogVerdict& verdict = result.judged;
     nlohmann::ordered_json line;
     line["file"] = log.file;
     line["format"] = log.format_name();
@@ -243,7 +243,7 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
     line["steps"] = verdict.steps;
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
     line["judged_apart"] = options.is_one_of_several;
-    line["ignored"] = ignored_json(log, result.doubts);
+    line["ignored"] = analysis::ignored_json(log, result.doubts);
     if (!result.commands.empty()) line["commands"] = result.commands;
     if (!result.notes().empty()) line["notes"] = result.notes();
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
@@ -305,7 +305,7 @@ std::string page_of(const HistoryResult& result) {
     use_process_names(log, timeline);
     HistoryFacts facts{fmt::format("Verdict: {}", name_for_history(result.verdict())), {}};
     for (const linearizability::Omission& doubt : result.doubts)
-        facts.verdict += fmt::format(". {}", doubt_text(log, doubt));
+        facts.verdict += fmt::format(". {}", analysis::doubt_text(log, doubt));
     for (const bool is_of_conflict : {true, false})
         for (std::size_t i = 0; i < timeline.bars.size(); ++i) {
             const linearizability::Bar& bar = timeline.bars[i];
@@ -321,14 +321,14 @@ std::string page_of(const HistoryResult& result) {
 
 // Writes the linearization. If there is none, deletes the file, which may hold the linearization of
 // an earlier check.
-void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
+void write_order(const std::string& file, const Log& log, const analysis::LogVerdict& verdict) {
     namespace fs = std::filesystem;
     if (verdict.judgement == linearizability::Judgement::ok) {
-        write_file(file, lines_of_operations(log, verdict.order));
+        host::write_file(file, lines_of_operations(log, verdict.order));
         return;
     }
     std::error_code error;
-    const bool has_old_file = fs::is_regular_file(file, error) && descriptor_named(file) < 0;
+    const bool has_old_file = fs::is_regular_file(file, error) && host::descriptor_named(file) < 0;
     if (has_old_file && !fs::remove(file, error))
         return print_unwritten(
             fmt::format("'{}' holds the linearization of another history and cannot be deleted: {}",
@@ -341,11 +341,12 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
 // and `exact` is its copy in which the spellings still differ, if it has any.
 void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOptions& options,
                 HistoryResult& result) {
-    std::vector<linearizability::Omission> found = judge_replies(log, options, result.judged);
-    const LogVerdict& verdict = result.judged;
+    std::vector<linearizability::Omission> found =
+        analysis::judge_replies(log, options, result.judged);
+    const analysis::LogVerdict& verdict = result.judged;
     // Looking for more may repeat the search, and could only lead to undecided again.
     if (verdict.judgement == linearizability::Judgement::undecided) return;
-    try_other_readings(log, exact, verdict, options);
+    analysis::try_other_readings(log, exact, verdict, options);
     found.append_range(result.times.doubts);
     for (const linearizability::Omission& doubt : found)
         log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "", doubt.readings},
@@ -356,9 +357,9 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
              "may be from the same run as the other files, and they don't pass together", "",
              "--together"},
             log.file, log.operations.front().call_line);
-    result.doubts = doubts_about(log, verdict.judgement, options.ignore);
-    result.doubts.append_range(doubtful_fields(log, verdict, options));
-    result.commands = commands_to_settle(result.doubts, verdict.judgement, options);
+    result.doubts = analysis::doubts_about(log, verdict.judgement, options.ignore);
+    result.doubts.append_range(analysis::doubtful_fields(log, verdict, options));
+    result.commands = analysis::commands_to_settle(result.doubts, verdict.judgement, options);
 }
 
 bool has_answers(const Log& log) {
@@ -369,24 +370,28 @@ bool has_answers(const Log& log) {
 // Applies the options to the log, and returns its verdict and the doubts about that.
 Result<HistoryResult> judge_history(Log& log, const CheckHistoryOptions& options) {
     if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
-    const Result<std::vector<std::string>> assumed = remove_ignored_operations(log, options.ignore);
+    const Result<std::vector<std::string>> assumed =
+        analysis::remove_ignored_operations(log, options.ignore);
     if (!assumed) return assumed.errors();
-    if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
+    if (options.initial)
+        log.initial = analysis::initial_value(log.store->keep(*options.initial), *log.store);
     // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
     // value means none.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     // If the file has its own text for any time, an explanation quotes the times as written.
     for (const linearizability::Logged& operation : log.operations)
         log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
-    const std::optional<Log> exact = unify_value_spellings(log, options);
-    const TimelineOf timeline_of =
-        options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
+    const std::optional<Log> exact = analysis::unify_value_spellings(log, options);
+    const analysis::TimelineOf timeline_of = options.html_file.empty()
+                                                 ? analysis::TimelineOf::violations
+                                                 : analysis::TimelineOf::everything;
     // Without any answer there is nothing to search, and the verdict will be vacuous.
-    Result<LogVerdict> judged = has_answers(log)
-                                    ? judge_log(log, options.model, options.budget, timeline_of)
-                                    : LogVerdict();
+    Result<analysis::LogVerdict> judged =
+        has_answers(log) ? analysis::judge_log(log, options.model, options.budget, timeline_of)
+                         : analysis::LogVerdict();
     if (!judged) return judged.errors();
-    HistoryResult result{log, std::move(*judged), {}, time_defects_of(log, options.ignore)};
+    HistoryResult result{
+        log, std::move(*judged), {}, analysis::time_defects_of(log, options.ignore)};
     result.assumptions = *assumed;
     add_doubts(log, exact, options, result);
     return result;
@@ -412,11 +417,11 @@ bool is_history(std::string_view text) {
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     const Result<HistoryResult> judged = judge_history(log, options);
     if (!judged) {
-        report_errors(judged.errors());
+        host::report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
     const HistoryResult& result = *judged;
-    const LogVerdict& verdict = result.judged;
+    const analysis::LogVerdict& verdict = result.judged;
     // Warn only if the lines should have been in order. That can't be expected of several files, of
     // an etcd report, or of lines that each hold both a call and its end.
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
@@ -433,7 +438,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
             print_violation(log, verdict);
     }
     if (!options.html_file.empty() && has_answers(log))
-        write_file(options.html_file, page_of(result));
+        host::write_file(options.html_file, page_of(result));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
     return result.verdict();
 }

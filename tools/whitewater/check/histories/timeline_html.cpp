@@ -51,7 +51,7 @@ rect { fill: var(--bar); } .core rect { fill: var(--core); } .culprit rect { fil
 )";
 
 std::string as_html(std::string_view text, std::size_t max_bytes = longest_label) {
-    return markup_of(printable(utf8_prefix(text, max_bytes)));
+    return host::markup_of(printable(utf8_prefix(text, max_bytes)));
 }
 
 // Returns the bars of the violation and, up to the limit, those nearest to it.

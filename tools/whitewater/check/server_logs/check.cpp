@@ -20,7 +20,7 @@ namespace {
 
 // A violation stands although lines were ignored, because the checks assume nothing about those.
 // Only a sign of a false alarm, such as several runs in one file, makes it undecided.
-Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
+Verdict verdict_of(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
     if (!judged.findings.is_empty())
         return logs.false_alarm_risks.empty() ? Verdict::safety : Verdict::undecided;
     if (!logs.doubts.empty()) return Verdict::undecided;
@@ -28,13 +28,13 @@ Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
 }
 
 // Lists the checks that better logs would allow, and counts the others.
-std::string check_coverage_text(const ServerLogVerdict& judged) {
+std::string check_coverage_text(const analysis::ServerLogVerdict& judged) {
     std::string text = fmt::format(
         "checked: {} of {}; not checked: ", raft::check_count - judged.not_checked.size(),
         raft::check_count);
     std::size_t others = 0;
-    for (const NotChecked& skipped : judged.not_checked) {
-        if (skipped.reason == beyond_server_logs)
+    for (const analysis::NotChecked& skipped : judged.not_checked) {
+        if (skipped.reason == analysis::beyond_server_logs)
             ++others;
         else
             text += fmt::format("{} ({}), ", name_of(skipped.check), skipped.reason);
@@ -42,7 +42,7 @@ std::string check_coverage_text(const ServerLogVerdict& judged) {
     return text + fmt::format("{} that need more than server logs", others);
 }
 
-std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
+std::vector<scenarios::Finding> advice_of(const analysis::ServerLogVerdict& judged) {
     std::vector<scenarios::Finding> advice;
     for (const raft::Violation& violation : judged.findings.advice())
         advice.push_back(scenarios::finding_of(violation));
@@ -52,7 +52,7 @@ std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
 // Returns the findings as JSON, with the servers' names from the logs in place of n1, n2, and so
 // on.
 nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
-                               const ServerLogs& logs) {
+                               const importers::ServerLogs& logs) {
     nlohmann::ordered_json list = scenarios::findings_json(findings);
     for (std::size_t i = 0; i < findings.size(); ++i) {
         nlohmann::ordered_json& names = list[i]["servers"] = nlohmann::ordered_json::array();
@@ -62,19 +62,20 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
     return list;
 }
 
-std::vector<IgnoredInLogs> doubts_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
-    std::vector<IgnoredInLogs> doubts = logs.doubts;
+std::vector<importers::IgnoredInLogs> doubts_of(const importers::ServerLogs& logs,
+                                                const analysis::ServerLogVerdict& judged) {
+    std::vector<importers::IgnoredInLogs> doubts = logs.doubts;
     if (!judged.findings.is_empty()) doubts.append_range(logs.false_alarm_risks);
     return doubts;
 }
 
-std::string place_of(const IgnoredInLogs& ignored, const ServerLogs& logs) {
+std::string place_of(const importers::IgnoredInLogs& ignored, const importers::ServerLogs& logs) {
     return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
 }
 
 // Prints in which style the logs were read, and how many lines and fields were left out. Each
 // ignored thing that could change the verdict gets its own line, with the option that accepts it.
-void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
+void print_ignored(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
     std::vector<std::string> parts;
     if (logs.lines.count > 0)
         parts.push_back(fmt::format("{} (first: {})", counted(logs.lines.count, "line"),
@@ -91,7 +92,7 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
               fmt::format("{}", fmt::join(parts, ", ")));
     // Ignoring confirms the verdict as read. After a violation, it must be the first option that
     // people see, because the other one, such as --field group=NAME, splits the logs.
-    for (const IgnoredInLogs& doubt : doubts_of(logs, judged)) {
+    for (const importers::IgnoredInLogs& doubt : doubts_of(logs, judged)) {
         const std::string what = place_of(doubt, logs) + " has " + printable(doubt.what);
         const std::string name = printable(shell_word(doubt.name));
         if (judged.findings.is_empty())
@@ -102,10 +103,11 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
 }
 
 // Returns the field "ignored", in the same form as for a history.
-nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
+nlohmann::ordered_json ignored_json(const importers::ServerLogs& logs,
+                                    const analysis::ServerLogVerdict& judged) {
     nlohmann::ordered_json first = nlohmann::ordered_json::array();
     // Only a doubt has a `what`. The mere counts of ignored lines and fields have none.
-    const auto add = [&](const IgnoredInLogs& ignored) {
+    const auto add = [&](const importers::IgnoredInLogs& ignored) {
         if (ignored.count == 0) return;
         first.push_back({{"kind", ignored.is_field ? "field" : "line"},
                          {"name", ignored.name},
@@ -116,7 +118,7 @@ nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdi
     };
     add(logs.lines);
     add(logs.fields);
-    for (const IgnoredInLogs& doubt : doubts_of(logs, judged)) add(doubt);
+    for (const importers::IgnoredInLogs& doubt : doubts_of(logs, judged)) add(doubt);
     return {{"lines", logs.lines.count},
             {"operations", 0},
             {"fields", logs.fields.count},
@@ -126,7 +128,7 @@ nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdi
 // Prints the verdict on the logs of a cluster for people, with its violations. It also says what
 // was ignored and which checks couldn't run, because a pass covers only what the servers have
 // logged.
-void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
+void print_text(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
     const std::string subject =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
                     counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
@@ -146,7 +148,7 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
 }
 
 // Prints the verdict on the logs of a cluster as one line of JSON, for --json.
-void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
+void print_json(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
     using Json = nlohmann::ordered_json;
     const Verdict verdict = verdict_of(logs, judged);
     Json line;
@@ -164,7 +166,7 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["not_checked"] = Json::array();
     // A skipped check is also listed under "exemptions", as in the JSON for a trace.
     std::vector<scenarios::Exemption> exemptions;
-    for (const NotChecked& skipped : judged.not_checked) {
+    for (const analysis::NotChecked& skipped : judged.not_checked) {
         const std::string check(name_of(skipped.check));
         line["not_checked"].push_back({{"check", check}, {"reason", skipped.reason}});
         exemptions.push_back({"not_checked." + check, check, std::string(skipped.reason)});
@@ -175,8 +177,9 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
 
 }  // namespace
 
-Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on, ResultFormat format) {
-    const ServerLogVerdict judged = judge_server_logs(logs, fail_on);
+Verdict check_server_logs(const importers::ServerLogs& logs, raft::Gravity fail_on,
+                          ResultFormat format) {
+    const analysis::ServerLogVerdict judged = analysis::judge_server_logs(logs, fail_on);
     if (format == ResultFormat::json)
         print_json(logs, judged);
     else

@@ -176,7 +176,7 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
                     scenarios::ExplainMode explain, ResultFormat format) {
     Result<scenarios::Judgement> judged = scenarios::judge(trace, file, explain);
     if (!judged) {
-        report_errors(judged.errors());
+        host::report_errors(judged.errors());
         return Verdict::usage;
     }
     judge_as_run(trace, *judged);

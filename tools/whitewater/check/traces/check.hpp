@@ -25,7 +25,7 @@ scenarios::Verdict check_trace(const sim::Trace& trace, const std::string& file,
 
 // Checks the logs of one cluster, prints the result, and returns the verdict. Logs that let no
 // property be checked are vacuous.
-scenarios::Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on,
+scenarios::Verdict check_server_logs(const importers::ServerLogs& logs, raft::Gravity fail_on,
                                      ResultFormat format);
 
 }  // namespace whitewater::tools

@@ -33,8 +33,8 @@ TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
 // Returns the languages of languages.json, in its order. For SkeletonKind::steps, the values under
 // a row's key "steps" replace the others.
 Result<std::vector<Language>> read_languages(SkeletonKind kind) {
-    const std::string file = installed_folder("guests") / "skeletons/languages.json";
-    const Result<Bytes> text = read_file(file);
+    const std::string file = host::installed_folder("guests") / "skeletons/languages.json";
+    const Result<Bytes> text = host::read_file(file);
     if (!text) return text.errors();
     try {
         const auto table = scenarios::parse_json(as_text(ByteView(*text)));
@@ -93,7 +93,7 @@ std::string folder_of_lab() {
     std::tuple<bool, std::size_t, fs::path> best;
     for (const fs::path& path : paths_in_project()) {
         if (path.filename() != "raft.go") continue;
-        const Result<Bytes> file = read_file(path, 1 << 20);
+        const Result<Bytes> file = host::read_file(path, 1 << 20);
         // Many Rafts have a raft.go, but only the lab's imports the course's package labrpc.
         if (!file || !as_text(ByteView(*file)).contains("labrpc\"")) continue;
         const fs::path name = path.parent_path().filename();
@@ -124,7 +124,7 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
 // Fills in the templates of guests/skeletons.
 
 Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
-    const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
+    const Result<Bytes> bytes = host::read_file(host::installed_folder("guests") / source);
     if (!bytes) return bytes.errors();
     std::string text(as_text(ByteView(*bytes)));
     for (const auto& [old, with] : changes) text = replace_all(text, old, with);
@@ -142,7 +142,7 @@ Result<NewProject> with_settings(NewProject project, const std::string& kind, Te
 }
 
 std::string known_bugs_of(const std::string& adapter) {
-    return fmt::format("@{}/{}", upstream_folder, adapter.substr(1));
+    return fmt::format("@{}/{}", host::upstream_folder, adapter.substr(1));
 }
 
 bool fits_in_settings(const std::string& path) {

@@ -23,7 +23,8 @@ namespace {
 // Returns the last commit that the checkout shares with the main branch of its origin, as a value
 // for --base. Returns an empty string if there is no origin.
 std::string base_in_origin() {
-    const auto branch = git_output(".", "symbolic-ref --quiet --short refs/remotes/origin/HEAD");
+    const auto branch =
+        host::git_output(".", "symbolic-ref --quiet --short refs/remotes/origin/HEAD");
     return branch && branch->find_first_of("\"\\") == std::string::npos ? *branch + "..." : "";
 }
 
@@ -31,7 +32,7 @@ std::string base_in_origin() {
 // compared with a version that has the same Raft, all failures would count as old, and pass.
 constexpr const char* commented_base_line = "# base = \"origin/main...\"";
 
-bool is_checkout_of(const LibraryManifest& library) {
+bool is_checkout_of(const rafts::LibraryManifest& library) {
     std::error_code none;
     return go_module() == library.library ||
            (!library.checkout.empty() &&
@@ -49,9 +50,9 @@ std::string first_version_of(const std::string& path) {
 
 // Returns a copy of the library's adapter that imports `fork` instead. A `replace` can't do that: a
 // renamed fork of etcd's raft takes messages of its own raftpb, which are other types than ours.
-Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::string& fork,
+Result<TextPairs> adapter_for_fork(const rafts::LibraryManifest& library, const std::string& fork,
                                    const fs::path& folder) {
-    const Result<std::vector<std::string>> entries = entries_of(library.folder);
+    const Result<std::vector<std::string>> entries = host::entries_of(library.folder);
     if (!entries) return entries.errors();
     const std::string version = first_version_of(fork);
     // Other modules may begin with the library's name, as hashicorp/raft-wal does. So each change
@@ -77,7 +78,7 @@ Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::st
 
 // Returns the project for a checkout of a library with a shipped adapter. That needs only
 // whitewater.toml, unless the checkout is a Go module that was renamed.
-Result<NewProject> project_for_checkout(const LibraryManifest& library) {
+Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
         .files = {},
@@ -142,7 +143,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     for (const std::string& name : language.built) ignored += "/" + name + "\n";
     for (const auto& [name, source] : language.links) {
         // A link points into this machine's installation, so git must ignore it.
-        project.links.emplace_back(folder / name, installed_folder("guests") / source);
+        project.links.emplace_back(folder / name, host::installed_folder("guests") / source);
         ignored += "/" + name + "\n";
     }
     project.files.emplace_back(folder / ".gitignore", ignored);
@@ -175,7 +176,7 @@ Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kin
     if (chosen->name != "go")
         return about("--kind", fmt::format("these tests need a server in Go; for another language, "
                                            "read {}/services.md",
-                                           installed_folder("docs").string()));
+                                           host::installed_folder("docs").string()));
     return kind == SkeletonKind::server ? project_for_go_server(read_go_packages())
                                         : project_for_go_fsm(read_go_packages());
 }
@@ -208,20 +209,20 @@ Result<NewProject> project_for_sources(const Language& language) {
 
 }  // namespace
 
-Result<std::optional<LibraryManifest>> recognize_library() {
-    const Result<std::vector<std::string>> names = shipped_libraries();
+Result<std::optional<rafts::LibraryManifest>> recognize_library() {
+    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
     if (!names) return names.errors();
     for (const std::string& name : *names) {
-        const Result<LibraryManifest> library = manifest_of(name);
+        const Result<rafts::LibraryManifest> library = rafts::manifest_of(name);
         if (!library) return library.errors();
         if (is_checkout_of(*library)) return std::optional(*library);
     }
-    return std::optional<LibraryManifest>();
+    return std::optional<rafts::LibraryManifest>();
 }
 
 Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) {
     if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
-    const Result<std::optional<LibraryManifest>> library = recognize_library();
+    const Result<std::optional<rafts::LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
     if (*library) return project_for_checkout(**library);
     if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);

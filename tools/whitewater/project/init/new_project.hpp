@@ -13,7 +13,7 @@ namespace whitewater::tools::init {
 inline constexpr const char* own_adapter_folder = "whitewater/adapter";
 
 // Returns the shipped library of which the working directory is a checkout or a fork, or nullopt.
-Result<std::optional<LibraryManifest>> recognize_library();
+Result<std::optional<rafts::LibraryManifest>> recognize_library();
 
 // Returns the files that `init` should write, but writes nothing. A checkout of a library whose
 // adapter we ship uses that adapter, and a solution of MIT's lab needs none. Any other project gets

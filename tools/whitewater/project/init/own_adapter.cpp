@@ -33,7 +33,7 @@ void drop_command_of_kit(std::string& manifest) {
 // Adds the files of the folder `source` and its subfolders to the project, below `target`.
 std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& target,
                                    NewProject& project) {
-    const Result<std::vector<std::string>> entries = entries_of(source);
+    const Result<std::vector<std::string>> entries = host::entries_of(source);
     if (!entries) return entries.errors();
     std::error_code none;
     for (const fs::path entry : *entries) {
@@ -44,7 +44,7 @@ std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& targe
             if (!errors.empty()) return errors;
             continue;
         }
-        const Result<Bytes> bytes = read_file(entry);
+        const Result<Bytes> bytes = host::read_file(entry);
         if (!bytes) return bytes.errors();
         std::string text(as_text(ByteView(*bytes)));
         if (name == "library.json") drop_command_of_kit(text);
@@ -81,7 +81,7 @@ Result<NewProject> project_with_copy(const std::string& settings) {
     if (!raft.text.starts_with('@'))
         return about(scenarios::project_file,
                      "it names no bundled adapter such as \"@etcd\", so there is nothing to copy");
-    const Result<LibraryManifest> library = manifest_of(raft.text);
+    const Result<rafts::LibraryManifest> library = rafts::manifest_of(raft.text);
     if (!library) return raft.mistake(library.errors().front().message);
     const Result<std::string> new_settings = pointed_to_copy(settings, raft);
     if (!new_settings) return new_settings.errors();
@@ -110,7 +110,7 @@ Result<NewProject> plan_own_adapter() {
         if (!settings) return settings.errors();
         return project_with_copy(*settings);
     }
-    const Result<std::optional<LibraryManifest>> library = recognize_library();
+    const Result<std::optional<rafts::LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
     if (!*library)
         return about("--own-adapter",

@@ -38,7 +38,7 @@ std::vector<fs::path> paths_in_project() {
 std::string source_text(const fs::path& file) {
     std::error_code none;
     if (!fs::is_regular_file(file, none)) return "";
-    const Result<Bytes> bytes = read_file(file, 1 << 20);
+    const Result<Bytes> bytes = host::read_file(file, 1 << 20);
     return bytes ? std::string(as_text(ByteView(*bytes))) : "";
 }
 

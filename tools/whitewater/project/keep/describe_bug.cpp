@@ -35,7 +35,8 @@ struct ShrunkExample {
 
 // Opens the project's Raft as `shrink --project` does, and returns the folder's scenario. The
 // folder may be from anybody's machine, so the adapter that it names must not run.
-Result<scenarios::Scenario> prepare(const std::string& folder, SimulationOptions& options) {
+Result<scenarios::Scenario> prepare(const std::string& folder,
+                                    campaign::SimulationOptions& options) {
     Parsed parsed;
     parsed.files = {folder};
     parsed.options.try_emplace("project");
@@ -51,40 +52,41 @@ Result<scenarios::Scenario> prepare(const std::string& folder, SimulationOptions
 }
 
 Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCause& cause) {
-    SimulationOptions options;
+    campaign::SimulationOptions options;
     const Result<scenarios::Scenario> scenario = prepare(folder, options);
     if (!scenario) return scenario.errors();
-    catch_interrupts();
-    const scenarios::RunResult original = result_in_new_process(*scenario, options);
+    host::catch_interrupts();
+    const scenarios::RunResult original = campaign::result_in_new_process(*scenario, options);
     if (original.findings.empty() || !cause.symptoms.contains(symptom_in(original)))
         return about(folder, "it doesn't fail like this with the project's Raft");
 
     print_err("shrinking {} for up to {}s; --no-shrink skips that\n", folder,
               time_to_shrink.count());
     const Stopwatch watch;
-    SimulationOptions hurried = options;
+    campaign::SimulationOptions hurried = options;
     hurried.is_interrupted = [&] {
-        return is_interrupted() || watch.elapsed() >= seconds(time_to_shrink.count());
+        return host::is_interrupted() || watch.elapsed() >= seconds(time_to_shrink.count());
     };
     ProgressLine progress;
-    WorkerFolderWriter writer(hurried, progress);
-    const auto shrunk =
-        shrink_alone({*scenario, hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
+    campaign::WorkerFolderWriter writer(hurried, progress);
+    const auto shrunk = campaign::shrink_alone(
+        {*scenario, hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
             return writer.shrink(*scenario, std::move(guard), time_to_shrink);
         });
     progress.clear();
     const bool is_unfinished =
         hurried.is_interrupted() || (shrunk && shrunk->cutoff != scenarios::Cutoff::none);
     const scenarios::RunResult result =
-        shrunk ? result_in_new_process(shrunk->scenario, options) : scenarios::RunResult();
-    if (result.findings.empty() || is_interrupted())
+        shrunk ? campaign::result_in_new_process(shrunk->scenario, options)
+               : scenarios::RunResult();
+    if (result.findings.empty() || host::is_interrupted())
         return about(folder, "shrinking gave no result in time");
     if (is_unfinished)
         print_err(
             "warning: shrinking didn't finish, so the bug may list needs that it doesn't have; "
             "remove those from its {}\n",
             scenarios::known_bug_file);
-    const sim::Trace trace = PoolExecutor(options, [] {}).record(shrunk->scenario);
+    const sim::Trace trace = campaign::PoolExecutor(options, [] {}).record(shrunk->scenario);
     Ingredients ingredients =
         ingredients_of(result, trace, shrunk->scenario.setup, /*guest=*/nullptr);
     ingredients.merge(ingredients_of(earliest_finding(result)));
@@ -94,29 +96,29 @@ Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCau
 }  // namespace
 
 PortableFiles files_of_known_bug(const KeptExample& example, const KeepRequest& request) {
-    const FailureFolder folder(example.folder);
+    const scenarios::FailureFolder folder(example.folder);
     const bool has_symptom = example.found_cause || !example.symptom.empty();
     if (is_about_steps(example.finding) || !has_symptom || folder.has(scenarios::known_bug_file))
         return {};
     FailureCause cause = example.found_cause.value_or(FailureCause{{example.symptom}});
 
     PortableFiles files;
-    std::optional<Ingredients> shrunk = shrunk_ingredients(folder, example.symptom);
+    std::optional<Ingredients> shrunk = campaign::shrunk_ingredients(folder, example.symptom);
     // A kept or an old folder may have a shrunk scenario without a trace. Its cause has the needs.
-    if (!shrunk && folder.has(failure_files::shrunk)) {
+    if (!shrunk && folder.has(scenarios::failure_files::shrunk)) {
         if (!example.found_cause) return {};
         shrunk = cause.needs;
     }
     if (!shrunk && request.shrinks) {
         if (const Result<ShrunkExample> result = shrink_briefly(example.folder, cause)) {
-            files[failure_files::shrunk] = without_paths_in_comments(result->scenario);
+            files[scenarios::failure_files::shrunk] = without_paths_in_comments(result->scenario);
             shrunk = result->ingredients;
-        } else if (!is_interrupted()) {
+        } else if (!host::is_interrupted()) {
             print_err("warning: cannot shrink {}: {}\n", example.folder,
                       result.errors().front().message);
         }
     }
-    if (!shrunk && !is_interrupted())
+    if (!shrunk && !host::is_interrupted())
         print_err(
             "warning: without a shrunk run, this bug covers failures that begin with {}, whatever "
             "features they use\n",
@@ -146,20 +148,21 @@ std::string without_paths(std::string_view text) {
     return plain;
 }
 
-Json with_only_fields(const Json& json, std::initializer_list<const char*> fields) {
-    Json part = Json::object();
+scenarios::Json with_only_fields(const scenarios::Json& json,
+                                 std::initializer_list<const char*> fields) {
+    scenarios::Json part = scenarios::Json::object();
     for (const char* field : fields)
         if (json.contains(field))
             part[field] = json[field].is_string()
-                              ? Json(without_paths(json[field].get<std::string>()))
+                              ? scenarios::Json(without_paths(json[field].get<std::string>()))
                               : json[field];
     return part;
 }
 
 // Returns the field "raft_source" with paths relative to the project, so that `whitewater replay`
 // finds the Raft in any clone.
-Json source_in_project(const scenarios::Project& project, const std::string& folder) {
-    Json json;
+scenarios::Json source_in_project(const scenarios::Project& project, const std::string& folder) {
+    scenarios::Json json;
     json[project.raft ? "file" : "command"] = project.raft.text + project.command.text;
     if (project.version) json["version"] = project.version.text;
     if (project.source) json["checkout"] = project.source.text;
@@ -174,12 +177,13 @@ Json source_in_project(const scenarios::Project& project, const std::string& fol
 }
 
 // Returns the name of the folder's old version, or "". A path becomes relative to the project.
-std::string old_version_in_project(const FailureFolder& folder, const scenarios::Project& project) {
+std::string old_version_in_project(const scenarios::FailureFolder& folder,
+                                   const scenarios::Project& project) {
     namespace fs = std::filesystem;
-    const Result<SavedVerdict> saved = read_verdict(folder);
+    const Result<scenarios::SavedVerdict> saved = campaign::read_verdict(folder);
     if (!saved) return {};
     const std::string& name = saved->source.upgrade_from;
-    const Result<std::string> directory = directory_of(*saved, folder.path());
+    const Result<std::string> directory = campaign::directory_of(*saved, folder.path());
     const fs::path path = fs::path(directory ? *directory : ".") / name;
     std::error_code ignored;
     if (name.empty() || !fs::exists(path, ignored)) return name;
@@ -200,27 +204,29 @@ std::string without_paths_in_comments(std::string_view scenario) {
 // part of its verdict that a replay needs. They have no absolute paths, so they work in any clone.
 Result<PortableFiles> portable_files(const std::string& from, const scenarios::Project& project,
                                      const std::string& to) {
-    const FailureFolder folder(from);
+    const scenarios::FailureFolder folder(from);
     PortableFiles files;
-    for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file,
-                             scenarios::known_bug_file})
+    for (const char* name : {scenarios::failure_files::scenario, scenarios::failure_files::shrunk,
+                             scenarios::cause_file, scenarios::known_bug_file})
         if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
-    const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
-        Json verdict = with_only_fields(
-            json, {"format", "version", "raft", "seed", "options", "raft_flags", "raft_options",
-                   "raft_defaults", "symptom", "exit_path", "storm_limit"});
-        // Keep only the first finding, which is the failure that the folder is about.
-        verdict["findings"].push_back(with_only_fields(
-            json.at("findings").at(0),
-            {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
-        // A project that names neither tests Whitewater's own Raft, which has no source to find.
-        if (project.raft || project.command) {
-            verdict["raft_source"] = source_in_project(project, to);
-            if (const std::string name = old_version_in_project(folder, project); !name.empty())
-                verdict["raft_source"]["upgrade_from"] = name;
-        }
-        files[failure_files::verdict] = scenarios::readable_json(verdict);
-    });
+    const auto errors = campaign::read_json_file(
+        folder.file(scenarios::failure_files::verdict), [&](const scenarios::Json& json) {
+            scenarios::Json verdict = with_only_fields(
+                json, {"format", "version", "raft", "seed", "options", "raft_flags", "raft_options",
+                       "raft_defaults", "symptom", "exit_path", "storm_limit"});
+            // Keep only the first finding, which is the failure that the folder is about.
+            verdict["findings"].push_back(with_only_fields(
+                json.at("findings").at(0),
+                {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
+            // A project that names neither tests Whitewater's own Raft, which has no source to
+            // find.
+            if (project.raft || project.command) {
+                verdict["raft_source"] = source_in_project(project, to);
+                if (const std::string name = old_version_in_project(folder, project); !name.empty())
+                    verdict["raft_source"]["upgrade_from"] = name;
+            }
+            files[scenarios::failure_files::verdict] = scenarios::readable_json(verdict);
+        });
     if (!errors.empty()) return errors;
     return files;
 }

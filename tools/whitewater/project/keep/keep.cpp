@@ -59,7 +59,8 @@ KeptCopy copy_of(const KeptExample& example, const std::vector<KeptFailure>& kep
 // Returns the text as a TOML string. JSON's escapes work, as long as characters beyond ASCII stay
 // unescaped. Only DEL needs an escape that JSON doesn't add.
 std::string toml_text(const std::string& text) {
-    const std::string json = Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
+    const std::string json =
+        scenarios::Json(text).dump(-1, ' ', false, scenarios::Json::error_handler_t::replace);
     return replace_all(json, "\x7F", "\\u007F");
 }
 
@@ -86,7 +87,7 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
 // Removes the temporary folders of write_folder(), including those that a killed process has left.
 // REQUIRES: the project is locked.
 void remove_unfinished(const std::string& parent) {
-    const Result<std::vector<std::string>> entries = entries_of(parent);
+    const Result<std::vector<std::string>> entries = host::entries_of(parent);
     if (!entries) return;
     for (const fs::path path : *entries) {
         const std::string name = path.filename();
@@ -100,15 +101,15 @@ void remove_unfinished(const std::string& parent) {
 // Writes the files into a temporary folder in `parent`, which git ignores, and moves them to
 // `folder`. So that appears whole or not at all. Returns false, and says why, if that fails.
 bool write_folder(const std::string& parent, const fs::path& folder, const PortableFiles& files) {
-    const HeldSignals signals;
+    const host::HeldSignals signals;
     const fs::path unfinished = fmt::format("{}/{}{}", parent, unfinished_prefix, ::getpid());
     std::error_code error;
     fs::create_directories(unfinished / "failure", error);
     const auto write = [&](const auto& file) {
-        return write_file(unfinished / "failure" / file.first, file.second);
+        return host::write_file(unfinished / "failure" / file.first, file.second);
     };
-    const bool is_written =
-        !error && write_file(unfinished / ".gitignore", "*\n") && std::ranges::all_of(files, write);
+    const bool is_written = !error && host::write_file(unfinished / ".gitignore", "*\n") &&
+                            std::ranges::all_of(files, write);
     if (is_written) fs::rename(unfinished / "failure", folder, error);
     if (error)
         print_unwritten(fmt::format("cannot write {}: {}", folder.string(), error.message()));
@@ -117,9 +118,9 @@ bool write_folder(const std::string& parent, const fs::path& folder, const Porta
 }
 
 // Writes those of the files that the folder lacks. Returns false, and says why, if that fails.
-bool add_missing(const FailureFolder& folder, const PortableFiles& files) {
+bool add_missing(const scenarios::FailureFolder& folder, const PortableFiles& files) {
     return std::ranges::all_of(files, [&folder](const auto& file) {
-        return folder.has(file.first) || write_file(folder.file(file.first), file.second);
+        return folder.has(file.first) || host::write_file(folder.file(file.first), file.second);
     });
 }
 
@@ -140,8 +141,10 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     if (!example) return example.errors();
     // A property or a state machine is code in the user's unit test, which `whitewater test`
     // doesn't run.
-    if (const Result<SavedVerdict> saved = read_verdict(FailureFolder(request.folder)))
-        if (const auto error = error_for_property(*saved, request.folder)) return {*error};
+    if (const Result<scenarios::SavedVerdict> saved =
+            campaign::read_verdict(scenarios::FailureFolder(request.folder)))
+        if (const auto error = campaign::error_for_property(*saved, request.folder))
+            return {*error};
     for (const scenarios::Scenario& form : example->forms)
         if (form.setup.application) return scenarios::missing_features(form);
     if (example->raft.empty() && !raft_of(project).is_empty())
@@ -173,7 +176,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     const bool describes_bug = adds_entry || (is_known && copy.failure == nullptr);
     const PortableFiles of_bug =
         describes_bug ? files_of_known_bug(*example, request) : PortableFiles();
-    if (is_interrupted()) return {};
+    if (host::is_interrupted()) return {};
 
     if (copy.failure == nullptr) {
         // If `home` exists, the new example goes into it, as the folder 2, 3, and so on.
@@ -185,7 +188,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         if (!write_folder(parent, folder, *files)) return {};
         print_out("kept {} as {}\n", request.folder, folder);
     } else {
-        if (!add_missing(FailureFolder(copy.example->folder), of_bug)) return {};
+        if (!add_missing(scenarios::FailureFolder(copy.example->folder), of_bug)) return {};
         print_out("{} already has this failure\n", home);
     }
     if (is_known)
@@ -193,7 +196,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
         print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");
-    else if (write_file(project.file, *text))
+    else if (host::write_file(project.file, *text))
         print_out("added it to {} as known\n", project.file);
     return {};
 }

@@ -21,7 +21,7 @@ constexpr scenarios::RiseThreshold rise_of_advice{.factor = 1.3, .chance = 1e-4}
 
 // Returns a hash of the JSON's values. It ignores white space and the order of keys, because git
 // and formatters change those.
-std::string checksum_of(const Json& json) {
+std::string checksum_of(const scenarios::Json& json) {
     nlohmann::json sorted = json;
     sorted.erase("checksum");
     return fmt::format("{:016x}", hash_text(sorted.dump()));
@@ -33,24 +33,27 @@ std::string checksum_of(const Json& json) {
 // --save-baseline from replacing values that somebody has chosen.
 Result<Baseline> Baseline::parse(std::string_view text, const std::string& file) {
     Baseline saved;
-    const auto errors = read_json(text, {file, 1, 1}, [&saved](const Json& json) {
-        saved.runs_ = count_in(json.at("runs"));
-        saved.measured_ = count_in(json.at("runs_with_budgets"));
-        for (const auto& row : json.at("advice").items()) {
-            // No row can count more runs than there were. read_json() makes the exception an error.
-            saved.rows_[row.key()] = count_in(row.value());
-            if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.total)
-                throw std::invalid_argument(fmt::format("{} is above {}", row.key(), rate.total));
-        }
-        saved.is_edited_ = json.value("checksum", "") != checksum_of(json);
-    });
+    const auto errors =
+        scenarios::read_json(text, {file, 1, 1}, [&saved](const scenarios::Json& json) {
+            saved.runs_ = scenarios::count_in(json.at("runs"));
+            saved.measured_ = scenarios::count_in(json.at("runs_with_budgets"));
+            for (const auto& row : json.at("advice").items()) {
+                // No row can count more runs than there were. read_json() makes the exception an
+                // error.
+                saved.rows_[row.key()] = scenarios::count_in(row.value());
+                if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.total)
+                    throw std::invalid_argument(
+                        fmt::format("{} is above {}", row.key(), rate.total));
+            }
+            saved.is_edited_ = json.value("checksum", "") != checksum_of(json);
+        });
     if (!errors.empty()) return errors;
     return saved;
 }
 
 // Counts a run of the search, once for each kind of advice that it has, and for each budget that it
 // exceeds by itself. If most of a budget's cases were needless, it counts in a second row, too.
-void Baseline::add(const RunRecord& record) {
+void Baseline::add(const campaign::RunRecord& record) {
     std::set<std::string> rows;
     for (const scenarios::Finding& advice : record.result.advice) rows.insert(advice.id);
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
@@ -91,10 +94,10 @@ std::map<std::string, std::string> Baseline::worse_than(const Baseline& before) 
 }
 
 std::string Baseline::to_json() const {
-    Json json{{"format", folder_format_version},
-              {"runs", runs_},
-              {"runs_with_budgets", measured_},
-              {"advice", rows_}};
+    scenarios::Json json{{"format", scenarios::folder_format_version},
+                         {"runs", runs_},
+                         {"runs_with_budgets", measured_},
+                         {"advice", rows_}};
     json["checksum"] = checksum_of(json);
     return scenarios::readable_json(json);
 }

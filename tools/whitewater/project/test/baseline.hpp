@@ -18,7 +18,7 @@ class Baseline {
   public:
     static Result<Baseline> parse(std::string_view text, const std::string& file);
 
-    void add(const RunRecord& record);
+    void add(const campaign::RunRecord& record);
 
     // Returns a sentence for each ID that has become more frequent than chance explains.
     std::map<std::string, std::string> worse_than(const Baseline& before) const;

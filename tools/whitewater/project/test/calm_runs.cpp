@@ -60,7 +60,7 @@ class UnexcusedBase final : public scenarios::RaftVersion {
                         make_finding(scenarios::Verdict::liveness, excuse.what, excuse.reason));
         return results;
     }
-    std::string lack_in(const RunId& run) const override { return base_.lack_in(run); }
+    std::string lack_in(const scenarios::RunId& run) const override { return base_.lack_in(run); }
 
   private:
     RaftVersion& base_;
@@ -82,7 +82,7 @@ scenarios::Swarm swarm_for_both(scenarios::Swarm swarm, const scenarios::GuestRa
 
 class CalmComparison {
   public:
-    CalmComparison(const Runs& search, const std::function<void(double)>& show_progress)
+    CalmComparison(const campaign::Runs& search, const std::function<void(double)>& show_progress)
         : options_(search.options()),
           swarm_(swarm_for_both(search.swarm(), options_.base->raft())),
           show_progress_(show_progress) {}
@@ -135,24 +135,26 @@ class CalmComparison {
     // The scenario in the RunId of a pilot run, whose seed is an index into `pilots_`.
     static constexpr std::size_t of_pilots = 1;
 
-    scenarios::Scenario scenario_of(const RunId& run) const {
+    scenarios::Scenario scenario_of(const scenarios::RunId& run) const {
         if (run.scenario != of_pilots) return calm_scenario(run.seed, swarm_);
         scenarios::Scenario pilot = plain_calm_scenario(swarm_);
         pilot.setup.options.insert_range(pilots_[run.seed]);
         return pilot;
     }
 
-    Trials trials_with(const std::shared_ptr<Guest>& version) {
+    campaign::Trials trials_with(const std::shared_ptr<rafts::Guest>& version) {
         return {version,
-                [this](const RunId& run) { return OriginalRun{scenario_of(run), options_}; },
+                [this](const scenarios::RunId& run) {
+                    return campaign::OriginalRun{scenario_of(run), options_};
+                },
                 options_, [this] { show_progress_(done_); }};
     }
 
-    CalmExample& example_for(const RunId& run) {
+    CalmExample& example_for(const scenarios::RunId& run) {
         return found_.examples.try_emplace(run.seed, CalmExample{scenario_of(run)}).first->second;
     }
 
-    void add(const RunId& run, const RunResult& result) {
+    void add(const scenarios::RunId& run, const RunResult& result) {
         events_ += result.figures.records;
         for (const std::string& word : result.known)
             if (is_calm_id(word) && shown_ids_.insert(word).second) example_for(run);
@@ -186,13 +188,13 @@ class CalmComparison {
         }
     }
 
-    const SimulationOptions& options_;
+    const campaign::SimulationOptions& options_;
     scenarios::Swarm swarm_;
     // The option that each pilot run sets. The first one sets none.
     std::vector<scenarios::OptionValues> pilots_ = std::vector<scenarios::OptionValues>(1);
     const std::function<void(double)>& show_progress_;
-    Trials change_ = trials_with(options_.guest);
-    Trials excused_base_ = trials_with(options_.base);
+    campaign::Trials change_ = trials_with(options_.guest);
+    campaign::Trials excused_base_ = trials_with(options_.base);
     UnexcusedBase base_{excused_base_};
     std::list<Suspect> suspects_;
     std::set<std::string> shown_ids_;  // that have an example
@@ -203,7 +205,7 @@ class CalmComparison {
 
 }  // namespace
 
-CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
+CalmRuns compare_calm_runs(const campaign::Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress) {
     CalmComparison comparison(search, show_progress);
     if (!comparison.fit_to_base())

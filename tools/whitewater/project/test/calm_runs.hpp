@@ -27,7 +27,7 @@ struct CalmRuns {
 
 // Runs `count` calm scenarios from the search's first seed on, and compares their failures with the
 // base. `show_progress` gets the share that is done. REQUIRES: the search's options have a base.
-CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
+CalmRuns compare_calm_runs(const campaign::Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress);
 
 }  // namespace whitewater::tools

@@ -19,16 +19,18 @@ using scenarios::SuspectedFailure;
 
 // Names the scenario in the entry of a failed step. The ID of such a failure has only a hash of the
 // step, which tells a reader nothing.
-void ChangeSummary::add_scenario_file(const RunId& run, ListedFailure& entry) const {
-    const Plan& plan = summary_.plan();
+void ChangeSummary::add_scenario_file(const scenarios::RunId& run,
+                                      campaign::ListedFailure& entry) const {
+    const campaign::Plan& plan = summary_.plan();
     if (is_about_steps(entry.finding) && !plan.is_all_drawn(run.scenario))
         entry.scenario_files.insert(plan.name_of_scenario(run.scenario));
 }
 
 // Marks the entry as new, and puts the evidence from the comparison with the base before its other
 // notes. A failure that needed no comparison gets no such note.
-void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const {
-    entry.status = ListedFailure::Status::is_new;
+void ChangeSummary::explain_new(const scenarios::FailedRun& example,
+                                campaign::ListedFailure& entry) const {
+    entry.status = campaign::ListedFailure::Status::is_new;
     if (plan_.options.base) add_scenario_file(example.run, entry);
     const std::string& symptom = example.pattern.symptom;
     const auto compared = classifier_.compared().find({example.run, symptom});
@@ -50,13 +52,13 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     entry.notes.insert_range(entry.notes.begin(), notes);
 }
 
-std::vector<ListedFailure> ChangeSummary::list_excused() {
+std::vector<campaign::ListedFailure> ChangeSummary::list_excused() {
     std::map<std::pair<Attribution, std::string>, Alike> groups;
     for (const auto& [key, compared] : classifier_.compared())
         if (compared.suspect.attribution != Attribution::is_new && !compared.bugs)
             groups[{compared.suspect.attribution, compared.failure.finding.id}].push_back(
                 &compared);
-    std::vector<ListedFailure> entries;
+    std::vector<campaign::ListedFailure> entries;
     entries.reserve(groups.size());
     for (const auto& [key, failures] : groups) entries.push_back(entry_for(failures));
     return entries;
@@ -65,27 +67,28 @@ std::vector<ListedFailure> ChangeSummary::list_excused() {
 // Returns the entry for failures that share an ID, and are all old or all unattributed. The example
 // is the most urgent failure, or else the one that is most likely new. An unattributed example is
 // saved, with a command that compares the versions for longer. REQUIRES: `failures` isn't empty.
-ListedFailure ChangeSummary::entry_for(const Alike& failures) {
+campaign::ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     // The lowest rank wins. The score grows with the seeds with which only the change has failed.
     const auto rank = [](const SuspectedFailure* compared) {
-        return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
+        return std::pair(campaign::urgency_of(compared->failure.finding),
+                         -compared->suspect.pairs.score());
     };
     const auto& [example, suspect, bugs] = **std::ranges::min_element(failures, {}, rank);
-    ListedFailure entry{.status = ListedFailure::Status::old,
-                        .finding = example.finding,
-                        .runs = failures.size(),
-                        .first_run = summary_.run_name(example.run),
-                        .command = example.command};
+    campaign::ListedFailure entry{.status = campaign::ListedFailure::Status::old,
+                                  .finding = example.finding,
+                                  .runs = failures.size(),
+                                  .first_run = summary_.run_name(example.run),
+                                  .command = example.command};
     std::set<std::string> ids;
     for (const SuspectedFailure* compared : failures) {
         if (compared->failure.run < example.run) entry.may_have_earlier_run = true;
         ids.merge(ids_of(compared->failure));
         add_scenario_file(compared->failure.run, entry);
     }
-    add_other_ids(ids, entry);
+    campaign::add_other_ids(ids, entry);
     if (suspect.attribution == Attribution::old) return entry;
 
-    entry.status = ListedFailure::Status::unattributed;
+    entry.status = campaign::ListedFailure::Status::unattributed;
     entry.folder = pipeline_.store().save_suspect(example);
     entry.notes = {evidence_for(suspect, "the change", plan_.name_of_base()),
                    fmt::format("whitewater replay {}{} --base {}", shell_word(entry.folder),
@@ -105,8 +108,8 @@ std::optional<scenarios::Finding> ChangeSummary::objection_to_inconclusive() con
 
 // Returns how many failed runs the base has repeated, and how many of them went differently.
 ChangedRunCount ChangeSummary::failed_runs() const {
-    std::set<RunId> repeated;
-    std::set<RunId> altered;
+    std::set<scenarios::RunId> repeated;
+    std::set<scenarios::RunId> altered;
     for (const auto& [key, compared] : classifier_.compared()) {
         const Suspect& suspect = compared.suspect;
         repeated.insert(suspect.run);
@@ -118,7 +121,7 @@ ChangedRunCount ChangeSummary::failed_runs() const {
 
 // Returns a note such as "the change altered 6 of 1000 runs", from the runs that the base has
 // repeated. If it altered none, the note says why that may be, since the test then proves little.
-std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
+std::string ChangeSummary::changed_runs_text(const campaign::Digest& digest) const {
     const ChangedRunCount failed = failed_runs();
     const ChangedRunCount passed = classifier_.effects().passed_runs();
     // If the old version repeated only a sample of the passed runs, count the failed runs apart.
@@ -159,9 +162,9 @@ std::set<std::string> ChangeSummary::likely_harm() const {
         // If the base can't run the scenario at all, no comparison can clear the change.
         if (suspect.can_be_compared && !suspect.looks_new) continue;
         // The entry serves only to name the failure as the summary does.
-        ListedFailure entry{.finding = failure.finding};
+        campaign::ListedFailure entry{.finding = failure.finding};
         add_scenario_file(failure.run, entry);
-        if (gravity_of(failure.finding) == "harm") harm.insert(id_or_files_of(entry));
+        if (gravity_of(failure.finding) == "harm") harm.insert(campaign::id_or_files_of(entry));
         // The failure's other findings are known only by their IDs, so use the gravity of their
         // checks. An ID that belongs to no check of Raft, such as a crash, counts as harm.
         for (const std::string& id : ids_of(failure)) {
@@ -176,12 +179,12 @@ std::set<std::string> ChangeSummary::likely_harm() const {
 // Adds to the summary what the change did besides bringing failures: what it fixed, and how many
 // runs it altered. It also warns if a pass may mislead: harm is suspected, another base had to
 // stand in, or the commit was compared with itself.
-void ChangeSummary::add_effects(Digest& digest) const {
+void ChangeSummary::add_effects(campaign::Digest& digest) const {
     for (const auto& [finding, suspect] : classifier_.effects().fixes()) {
-        ListedFailure entry{.status = ListedFailure::Status::fixed,
-                            .finding = finding,
-                            .first_run = summary_.run_name(suspect.run),
-                            .notes = {evidence_for(suspect, "the base", "the change")}};
+        campaign::ListedFailure entry{.status = campaign::ListedFailure::Status::fixed,
+                                      .finding = finding,
+                                      .first_run = summary_.run_name(suspect.run),
+                                      .notes = {evidence_for(suspect, "the base", "the change")}};
         add_scenario_file(suspect.run, entry);
         // Pre-votes keep most runs of one scenario away from an old race, but don't remove it.
         if (has_failure_like(finding.id))

@@ -12,33 +12,34 @@ namespace whitewater::tools {
 class ChangeSummary {
   public:
     // Both arguments must outlive this object. REQUIRES: the test has run.
-    ChangeSummary(const TestPlan& plan, Pipeline& pipeline) : plan_(plan), pipeline_(pipeline) {}
+    ChangeSummary(const TestPlan& plan, campaign::Pipeline& pipeline)
+        : plan_(plan), pipeline_(pipeline) {}
 
     // Adds to the entry of a new failure why it is new.
-    void explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const;
+    void explain_new(const scenarios::FailedRun& example, campaign::ListedFailure& entry) const;
     // Returns the entries for the failures that are old, or may be, unless a listed bug names them.
     // Saves those that may be.
-    std::vector<ListedFailure> list_excused();
+    std::vector<campaign::ListedFailure> list_excused();
     // Returns a finding if the inconclusive failures keep the test from passing.
     std::optional<scenarios::Finding> objection_to_inconclusive() const;
     // Adds what the change has fixed and altered. REQUIRES: there is a base, and the digest has its
     // totals.
-    void add_effects(Digest& digest) const;
+    void add_effects(campaign::Digest& digest) const;
 
   private:
     using Alike = std::vector<const scenarios::SuspectedFailure*>;
 
-    ListedFailure entry_for(const Alike& failures);
-    void add_scenario_file(const RunId& run, ListedFailure& entry) const;
+    campaign::ListedFailure entry_for(const Alike& failures);
+    void add_scenario_file(const scenarios::RunId& run, campaign::ListedFailure& entry) const;
     scenarios::ChangedRunCount failed_runs() const;
-    std::string changed_runs_text(const Digest& digest) const;
+    std::string changed_runs_text(const campaign::Digest& digest) const;
     bool has_failure_like(const std::string& id) const;
     std::set<std::string> likely_harm() const;
 
     const TestPlan& plan_;
-    Pipeline& pipeline_;
+    campaign::Pipeline& pipeline_;
     const scenarios::FailureClassifier& classifier_ = pipeline_.classifier();
-    const Summary& summary_ = pipeline_.summary();
+    const campaign::Summary& summary_ = pipeline_.summary();
 };
 
 }  // namespace whitewater::tools

@@ -60,7 +60,8 @@ std::vector<std::uint64_t> write_filled_lines(const std::vector<std::string>& co
         text += code[i] + '\n';
         numbers.push_back(i + 1);
     }
-    if (!write_file(file, text)) throw std::system_error(std::make_error_code(std::errc::io_error));
+    if (!host::write_file(file, text))
+        throw std::system_error(std::make_error_code(std::errc::io_error));
     return numbers;
 }
 
@@ -76,7 +77,7 @@ void add_gap(std::uint64_t before, std::uint64_t after, ChangedFile& file) {
 // Returns the text of the source that the change has moved to `path`, or an empty string. That one
 // has the same text, or else the same name.
 std::string text_before_move(const fs::path& path, const std::map<fs::path, std::string>& removed) {
-    const std::string text = content_of(path);
+    const std::string text = campaign::content_of(path);
     for (const auto& [old_path, old_text] : removed)
         if (old_text == text) return old_text;
     for (const auto& [old_path, old_text] : removed)
@@ -92,7 +93,8 @@ void mark_changed_lines(const std::vector<std::string>& old_code, const fs::path
     // diff doesn't see the blank lines, so its line n is the line numbers[n - 1] of the source.
     const std::vector<std::uint64_t> numbers = write_filled_lines(file.code, scratch / "new");
     // diff exits with 1 if the files differ, and with 2 after an error.
-    const auto output = command_output_in(scratch, "{ diff -a -w -U0 old new; test $? -le 1; }");
+    const auto output =
+        host::command_output_in(scratch, "{ diff -a -w -U0 old new; test $? -le 1; }");
     if (!output) throw std::system_error(std::make_error_code(std::errc::io_error), "diff");
     for (const std::string& line : split_at_each(*output, '\n')) {
         // "+7,2" means the lines 7 and 8, "+7" that line alone, and "+7,0" a gap after it.
@@ -108,7 +110,7 @@ void mark_changed_lines(const std::vector<std::string>& old_code, const fs::path
 
 // A builder names files relative to a module or a crate, so its "util.go" may or may not be the
 // repository's "tracker/util.go". That is only the same file if it has this function there.
-bool is_defined_in(const ChangedFile& file, const CoveredFunction& function) {
+bool is_defined_in(const ChangedFile& file, const rafts::CoveredFunction& function) {
     const std::string path = fs::path(function.file).lexically_normal();
     if (function.line == 0 || function.line > file.code.size()) return false;
     if (file.path == path) return true;
@@ -129,7 +131,7 @@ std::uint64_t last_line_of_function(const std::vector<std::string>& code, std::u
     return code.size();
 }
 
-bool touches(const ChangedFile& file, const CoveredFunction& function) {
+bool touches(const ChangedFile& file, const rafts::CoveredFunction& function) {
     const std::uint64_t last = last_line_of_function(file.code, function.line);
     const auto has_line_from = [last](const std::set<std::uint64_t>& lines, std::uint64_t first) {
         return lines.lower_bound(first) != lines.upper_bound(last);
@@ -157,20 +159,21 @@ std::vector<std::string> code_lines_of(std::string_view text) {
 // Returns the sources whose code differs between the two versions, with the changed lines. Comments
 // and white space don't count. A file that has moved is compared with its old self, so that not all
 // of its lines look new.
-std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
-                                       const fs::path& scratch) {
+std::vector<ChangedFile> changed_files(const campaign::BaseFiles& base,
+                                       const campaign::BaseFiles& change, const fs::path& scratch) {
     std::map<fs::path, std::string> removed;  // the texts of the sources that only the base has
-    for (const auto& [name, path] : files_of(base))
+    for (const auto& [name, path] : campaign::files_of(base))
         if (!language_of_source(name).empty() && !fs::exists(change.top / name))
-            removed[name] = content_of(path);
+            removed[name] = campaign::content_of(path);
     std::vector<ChangedFile> files;
-    for (const auto& [name, path] : files_of(change)) {
+    for (const auto& [name, path] : campaign::files_of(change)) {
         const std::string language = language_of_source(name);
         if (language.empty()) continue;
-        const std::string text = content_of(path);
+        const std::string text = campaign::content_of(path);
         const fs::path old_path = base.top / name;
-        const std::string old_text =
-            fs::is_regular_file(old_path) ? content_of(old_path) : text_before_move(path, removed);
+        const std::string old_text = fs::is_regular_file(old_path)
+                                         ? campaign::content_of(old_path)
+                                         : text_before_move(path, removed);
         if (text == old_text) continue;
         ChangedFile file{name, language, code_lines_of(text)};
         mark_changed_lines(code_lines_of(old_text), scratch, file);
@@ -180,11 +183,11 @@ std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& c
     return files;
 }
 
-std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& files,
-                                               const std::vector<CoveredFunction>& functions) {
-    std::vector<CoveredFunction> changed;
+std::vector<rafts::CoveredFunction> changed_functions(
+    const std::vector<ChangedFile>& files, const std::vector<rafts::CoveredFunction>& functions) {
+    std::vector<rafts::CoveredFunction> changed;
     for (const ChangedFile& file : files)
-        for (const CoveredFunction& function : functions) {
+        for (const rafts::CoveredFunction& function : functions) {
             if (!is_defined_in(file, function) || !touches(file, function)) continue;
             changed.push_back(function);
             changed.back().file = file.path;

@@ -26,13 +26,14 @@ struct ChangedFile {
 
 // Returns the sources that differ in more than comments and white space. Throws std::system_error
 // if it can't compare them. It writes two files into the folder `scratch`.
-std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
+std::vector<ChangedFile> changed_files(const campaign::BaseFiles& base,
+                                       const campaign::BaseFiles& change,
                                        const std::filesystem::path& scratch);
 
 // Returns those of a builder's functions that the change has touched, with ChangedFile::path, and
 // with only those missed lines that belong to the change.
-std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& files,
-                                               const std::vector<CoveredFunction>& functions);
+std::vector<rafts::CoveredFunction> changed_functions(
+    const std::vector<ChangedFile>& files, const std::vector<rafts::CoveredFunction>& functions);
 
 // Returns the lines of a source in Go, Rust, C, or C++, without its comments. A bracket in a
 // literal becomes '?', so that the remaining ones are balanced.

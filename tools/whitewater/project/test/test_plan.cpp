@@ -27,16 +27,16 @@ namespace {
 
 using Mistakes = std::vector<Diagnostic>;
 
-constexpr Seeds default_seeds{1, 1'000};
+constexpr campaign::Seeds default_seeds{1, 1'000};
 
 // Returns seeds from a random start. It has at most ten digits, so people can type it, and two
 // nightly searches hardly ever overlap.
-Seeds fresh_seeds() {
+campaign::Seeds fresh_seeds() {
     constexpr std::uint64_t lowest = 1'000'000;
     return {lowest + std::random_device()(), UINT64_MAX};
 }
 
-scenarios::LabPart last_part_of(const Guest& guest) {
+scenarios::LabPart last_part_of(const rafts::Guest& guest) {
     return scenarios::last_finished_part(guest.raft());
 }
 
@@ -105,7 +105,7 @@ class TestPlanner {
         if (!uses_raft_of_project(parsed_)) profile.base = profile.upgrade_from = {};
         base_ = given_or("base", profile.base);
         old_version_ = given_or("upgrade-from", profile.upgrade_from);
-        if (old_version_.text == no_base) old_version_ = {};
+        if (old_version_.text == campaign::no_base) old_version_ = {};
         plan_.options.upgrade_from = old_version_.text;
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
@@ -123,10 +123,11 @@ class TestPlanner {
     // but without seeds, gets fresh ones.
     void use(const Project::Profile& profile) {
         const auto seeds_in = [this](const ProjectValue& value) {
-            return value ? checked(parse_seeds("", value.text), value) : std::nullopt;
+            return value ? checked(campaign::parse_seeds("", value.text), value) : std::nullopt;
         };
         const ProjectValue& time = profile.search;
-        plan_.search.lasting = time ? checked(parse_real_time(time.text), time) : std::nullopt;
+        plan_.search.lasting =
+            time ? checked(campaign::parse_real_time(time.text), time) : std::nullopt;
         plan_.has_fresh_seeds = time && !profile.seeds;
         plan_.search.seeds = seeds_in(profile.seeds).value_or(time ? fresh_seeds() : default_seeds);
         plan_.scenario_seeds = seeds_in(profile.scenario_seeds);
@@ -136,15 +137,16 @@ class TestPlanner {
         std::vector<ProjectValue> names = project_.scenarios;
         if (!plan_.searches) names.clear();
         for (const std::string& file : parsed_.files) names.push_back({file, {file}});
-        std::vector<ScenarioFile> files;
+        std::vector<host::ScenarioFile> files;
         for (const ProjectValue& name : names) {
             std::error_code ignored;
             if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, ignored))
                 errors_.push_back(name.mistake("there is no such file or folder"));
-            else if (const auto found = checked(find_scenarios({name.text}), name))
+            else if (const auto found = checked(host::find_scenarios({name.text}), name))
                 files.append_range(*found);
         }
-        if (errors_.empty()) take(load_scenarios(files, plan_.options.setup), plan_.scenarios);
+        if (errors_.empty())
+            take(host::load_scenarios(files, plan_.options.setup), plan_.scenarios);
     }
 
     template <class T, class Target>
@@ -168,18 +170,18 @@ class TestPlanner {
     // The list is about the project's library, and not about a Raft that the command line names.
     void read_known_bugs() {
         for (const ProjectValue& name : project_.known_bugs) {
-            const auto bugs = known_bugs_in(name.text);
+            const auto bugs = campaign::known_bugs_in(name.text);
             if (!bugs && bugs.errors().front().place.line != 0)
                 errors_.push_back(bugs.errors().front());
             else if (!bugs)
                 errors_.push_back(name.mistake(fmt::format(
                     "{}: {}", bugs.errors().front().place.file, bugs.errors().front().message)));
-            else if (!names_raft(parsed_))
+            else if (!campaign::names_raft(parsed_))
                 plan_.known_bugs.append_range(*bugs);
         }
     }
 
-    bool has_base() const { return base_ && base_.text != no_base; }
+    bool has_base() const { return base_ && base_.text != campaign::no_base; }
 
     // Returns the folders of the bundled bugs, such as "@upstream/etcd".
     std::set<std::string> listed_libraries() const {
@@ -193,14 +195,16 @@ class TestPlanner {
     void choose_release() {
         const std::set<std::string> folders = listed_libraries();
         if (has_base() || folders.empty() || plan_.options.guest == nullptr) return;
-        const std::string own = upstream_of(plan_.options.guest->raft().adapter().name());
+        const std::string own = campaign::upstream_of(plan_.options.guest->raft().adapter().name());
         const std::filesystem::path folder = folders.contains(own) ? own : *folders.begin();
         plan_.release = "@" + folder.filename().string();
-        const auto manifest = checked(manifest_of(plan_.release), project_.known_bugs.front());
+        const auto manifest =
+            checked(rafts::manifest_of(plan_.release), project_.known_bugs.front());
         if (!manifest) return;
         plan_.library = manifest->library;
-        plan_.release_versions = folder == own ? releases_behind(*plan_.options.guest, *manifest)
-                                               : std::vector{manifest->version};
+        plan_.release_versions = folder == own
+                                     ? campaign::releases_behind(*plan_.options.guest, *manifest)
+                                     : std::vector{manifest->version};
     }
 
     std::vector<scenarios::KeptExample> kept_upgrades() const {
@@ -213,7 +217,7 @@ class TestPlanner {
 
     void open_raft() {
         if (has_base() || !listed_libraries().empty() || old_version_ || !kept_upgrades().empty())
-            Guest::keep_versions_apart();
+            rafts::Guest::keep_versions_apart();
         take_errors_of_build("the change", open_raft_of(project_, parsed_, plan_.options));
     }
 
@@ -229,10 +233,11 @@ class TestPlanner {
     // summary, so that has to say why there are no results.
     void summarize_failed_build(const char* version, const Diagnostic& error) const {
         if (!errors_in_outputs(parsed_, plan_).empty()) return;
-        Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
-                      .notes = {"the build's output is in the job's log"},
-                      .verdict = scenarios::Verdict::usage,
-                      .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
+        campaign::Digest digest{
+            .title = fmt::format("{}: {}", error.place.file, error.message),
+            .notes = {"the build's output is in the job's log"},
+            .verdict = scenarios::Verdict::usage,
+            .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
         if (project_.raft.text.starts_with('@') && project_.source)
             digest.notes.emplace_back(
                 "if the library's interface has changed, run 'whitewater init --own-adapter', and "
@@ -241,7 +246,7 @@ class TestPlanner {
     }
 
     void check_with_raft() {
-        errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
+        errors_ = mistakes_in(project_, plan_.kept, campaign::run_options(plan_.options).guest);
     }
 
     // A kept failure upgrades from the version with which it was found, whatever --upgrade-from
@@ -251,7 +256,7 @@ class TestPlanner {
             if (errors_.empty()) errors_ = open_old_version_of(example);
         if (!errors_.empty()) return;
         leave_out_kept_without_old_version();
-        Mistakes errors = add_old_version(plan_.options);
+        Mistakes errors = campaign::add_old_version(plan_.options);
         for (Diagnostic& error : errors)
             if (error.place.file == "--upgrade-from") error = old_version_.mistake(error.message);
         take_errors_of_build("the old version", errors);
@@ -262,14 +267,14 @@ class TestPlanner {
 
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
         // The change, its base, its build for coverage, and --upgrade-from need a place, too.
-        constexpr std::size_t most_versions = programs::most_open_pipes - 4;
+        constexpr std::size_t most_versions = adapters::most_open_pipes - 4;
         const std::string& name = example.source.upgrade_from;
         if (!plan_.kept_upgrades.contains(name) && !why_missing_.contains(name)) {
             if (plan_.kept_upgrades.size() + why_missing_.size() == most_versions)
                 return {about(example.folder,
                               fmt::format("kept failures can upgrade from at most {} versions",
                                           most_versions))};
-            const auto opened = guest_upgraded_from(name, plan_.options);
+            const auto opened = campaign::guest_upgraded_from(name, plan_.options);
             if (opened) plan_.kept_upgrades[name] = *opened;
             if (!opened) why_missing_[name] = opened.errors().front().message;
         }
@@ -303,18 +308,18 @@ class TestPlanner {
         if (parsed_.has("base") && !base_)
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!has_base()) return;
-        const Guest* guest = plan_.options.guest.get();
+        const rafts::Guest* guest = plan_.options.guest.get();
         // If the command line names the Raft, the project's `build` doesn't apply to its base.
         const Project change = uses_raft_of_project(parsed_) || guest == nullptr
                                    ? project_
-                                   : project_for_raft(guest->source());
-        Result<Base> base = open_base(base_.text, change, plan_.options);
+                                   : campaign::project_for_raft(guest->source());
+        Result<campaign::Base> base = campaign::open_base(base_.text, change, plan_.options);
         if (!base) summarize_failed_build("the base", base.errors().front());
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();
             return;
         }
-        if (const std::optional<Base> opened = checked(std::move(base), base_)) {
+        if (const std::optional<campaign::Base> opened = checked(std::move(base), base_)) {
             // Otherwise, a change that breaks a student's persist() would only skip part C, and
             // pass.
             if (guest != nullptr && opened->guest != nullptr &&
@@ -349,7 +354,7 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     for (const std::string& folder : folders)
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder, ignored))
             inputs.push_back(file.path());
-    return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
+    return host::output_errors(inputs, host::outputs_given(parsed, {"junit", "markdown"}));
 }
 
 // Fills in the plan of a test from the project's file and the command line, and opens the Rafts.
@@ -357,19 +362,19 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
 // returns the exit code.
 std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
-        return report_errors(errors);
-    if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
+        return host::report_errors(errors);
+    if (const auto code = campaign::fit_to_raft(plan.options, plan.scenarios)) return code;
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
     left_out.insert_range(left_out.begin(), plan.why_untried);
     // Each random scenario has clients, which a student's Raft serves only from part B on.
-    const Guest* guest = plan.options.guest.get();
+    const rafts::Guest* guest = plan.options.guest.get();
     if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)
         plan.searches = false;
 
     // The settings of the command line come last, so they win.
-    SimulationOptions& searching = plan.search_options;
-    searching = static_cast<const SimulationOptions&>(plan.options);
+    campaign::SimulationOptions& searching = plan.search_options;
+    searching = static_cast<const campaign::SimulationOptions&>(plan.options);
     searching.settings.clear();
     searching.setup.clear();
     for (const ProjectValue& setting : plan.project.settings)
@@ -378,10 +383,10 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     plan.search.options = searching;
     plan.search.is_swarm = true;
     plan.search.scenarios = {{"the swarm", ""}};
-    plan.search = plan_of(searching, {}, plan.search);
+    plan.search = campaign::plan_of(searching, {}, plan.search);
     // Draw up the runs only to report their mistakes now. TestRuns relies on there being none.
-    const Result<Runs> runs = Runs::of(plan.search, searching);
-    return runs ? std::nullopt : std::optional(report_errors(runs.errors()));
+    const Result<campaign::Runs> runs = campaign::Runs::of(plan.search, searching);
+    return runs ? std::nullopt : std::optional(host::report_errors(runs.errors()));
 }
 
 }  // namespace whitewater::tools

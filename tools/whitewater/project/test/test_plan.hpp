@@ -16,7 +16,7 @@ struct TestPlan {
     scenarios::Project project;
     std::vector<scenarios::KeptFailure> kept;
     // The Raft with each old version from which a kept failure upgrades, by that version's name.
-    std::map<std::string, std::shared_ptr<Guest>> kept_upgrades;
+    std::map<std::string, std::shared_ptr<rafts::Guest>> kept_upgrades;
     // The kept failures with only those examples whose old version can't be opened. `kept` lacks
     // these examples.
     std::vector<scenarios::KeptFailure> untried_kept;
@@ -25,13 +25,13 @@ struct TestPlan {
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 
-    ExploreOptions options;
+    campaign::ExploreOptions options;
     std::vector<scenarios::Scenario> scenarios;
-    std::optional<Seeds> scenario_seeds;  // nullopt: each scenario's own seeds
+    std::optional<campaign::Seeds> scenario_seeds;  // nullopt: each scenario's own seeds
 
     bool searches = true;
-    SimulationOptions search_options;  // `options`, and the `set` of whitewater.toml
-    Plan search;
+    campaign::SimulationOptions search_options;  // `options`, and the `set` of whitewater.toml
+    campaign::Plan search;
     bool has_fresh_seeds = false;
     bool is_resumed = false;
     bool fails_fast = false;
@@ -42,7 +42,7 @@ struct TestPlan {
     std::string library;                        // its package
     std::vector<std::string> release_versions;  // the first one that exists is that release
     // These describe `options.base`, the version to compare with.
-    Base base;
+    campaign::Base base;
     bool fails_unattributed = false;
     bool counts_statements = false;  // to name the changed functions that no run has reached
 

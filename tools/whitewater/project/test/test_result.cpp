@@ -19,6 +19,7 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/project/test/change_summary.hpp"
 #include "tools/whitewater/project/test/unreached.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools {
 
@@ -26,13 +27,13 @@ namespace {
 
 // The summary's entries for the failures that `whitewater keep` has saved: known, gone, or back.
 
-ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
+campaign::ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
     const scenarios::KeptFailure& kept = *status.kept;
-    ListedFailure entry{.status = ListedFailure::Status::is_new,
-                        .finding = kept.examples.front().finding,
-                        .runs = status.runs,
-                        .folder = kept.folder,
-                        .scenario = kept.folder};
+    campaign::ListedFailure entry{.status = campaign::ListedFailure::Status::is_new,
+                                  .finding = kept.examples.front().finding,
+                                  .runs = status.runs,
+                                  .folder = kept.folder,
+                                  .scenario = kept.folder};
     if (status.failing) {
         entry.command = "whitewater replay --explain " + shell_word(status.failing->folder);
         entry.needs = scenarios::main_ingredient_phrases(status.failing->cause.needs);
@@ -42,7 +43,8 @@ ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
         entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
         return entry;
     }
-    entry.status = status.is_gone ? ListedFailure::Status::gone : ListedFailure::Status::known;
+    entry.status = status.is_gone ? campaign::ListedFailure::Status::gone
+                                  : campaign::ListedFailure::Status::known;
     entry.reason = kept.entry->reason.text;
     entry.link = kept.entry->link.text;
     if (!status.is_gone && !status.failing)
@@ -53,12 +55,13 @@ ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
 
 // A kept failure without a [[known]] entry must pass, so it is listed only if it fails again, and
 // then as new.
-std::vector<ListedFailure> listed_kept(const scenarios::KnownCauses& known, const Plan& plan) {
-    std::vector<ListedFailure> entries;
+std::vector<campaign::ListedFailure> listed_kept(const scenarios::KnownCauses& known,
+                                                 const campaign::Plan& plan) {
+    std::vector<campaign::ListedFailure> entries;
     for (const scenarios::KeptStatus& status : known.statuses()) {
         if (!status.kept->entry && !status.failing) continue;
-        ListedFailure& entry = entries.emplace_back(entry_for_kept(status));
-        add_other_ids(status.ids, entry);
+        campaign::ListedFailure& entry = entries.emplace_back(entry_for_kept(status));
+        campaign::add_other_ids(status.ids, entry);
         // The reruns of a kept failure count as a scenario that is named after its folder.
         for (const std::size_t i : status.scenarios)
             if (plan.name_of_scenario(i) != entry.scenario)
@@ -67,10 +70,10 @@ std::vector<ListedFailure> listed_kept(const scenarios::KnownCauses& known, cons
     return entries;
 }
 
-using Status = ListedFailure::Status;
+using Status = campaign::ListedFailure::Status;
 
 std::string title_of_test(const TestPlan& plan) {
-    const Seeds seeds = *plan.search.seeds;
+    const campaign::Seeds seeds = *plan.search.seeds;
     std::string title = plan.options.guest ? plan.options.guest->title() : "Whitewater's own Raft";
     if (plan.options.base) title += " against " + plan.base.title;
     title += fmt::format(": {}, {}", counted(plan.kept.size(), "kept failure"),
@@ -82,8 +85,9 @@ std::string title_of_test(const TestPlan& plan) {
 
 // Says of each cause why it is new, and adds the entries for the failures that `whitewater keep`
 // has saved, and for those that the base excuses.
-void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<FoundCause>& causes,
-                    std::vector<ListedFailure>& entries) {
+void list_by_status(const TestPlan& plan, campaign::Pipeline& pipeline,
+                    const std::vector<campaign::FoundCause>& causes,
+                    std::vector<campaign::ListedFailure>& entries) {
     const scenarios::KnownCauses& known = pipeline.classifier().known();
     const scenarios::BugList& listed_bugs = pipeline.classifier().listed_bugs();
     ChangeSummary change(plan, pipeline);
@@ -96,7 +100,7 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
         change.explain_new(example, entries[i]);
     }
     entries.append_range(listed_kept(known, pipeline.summary().plan()));
-    entries.append_range(listed_sightings(listed_bugs, pipeline.summary()));
+    entries.append_range(campaign::listed_sightings(listed_bugs, pipeline.summary()));
     entries.append_range(change.list_excused());
     if (!causes.empty()) return;  // the test fails already
     if (const auto objection = change.objection_to_inconclusive())
@@ -107,9 +111,9 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
 // finds old bugs in a project that was green. But a nightly search is meant to find those, and a
 // student has to fix them all. A fork that is far from its release has many failures that are new
 // only against that.
-void suggest_base(const TestPlan& plan, Digest& digest) {
-    const Guest* guest = plan.options.guest.get();
-    const auto needs_attention = [](const ListedFailure& failure) {
+void suggest_base(const TestPlan& plan, campaign::Digest& digest) {
+    const rafts::Guest* guest = plan.options.guest.get();
+    const auto needs_attention = [](const campaign::ListedFailure& failure) {
         return failure.runs > 0 && failure.needs_attention();
     };
     if (std::ranges::none_of(digest.failures, needs_attention)) return;
@@ -121,14 +125,14 @@ void suggest_base(const TestPlan& plan, Digest& digest) {
 // Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
 // Removes the IDs that are known only in the options of a saved example, because they apply to its
 // runs alone.
-void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entries) {
-    const auto is_known_by_id = [](const ListedFailure& entry) {
+void explain_known_words(const TestPlan& plan, std::vector<campaign::ListedFailure>& entries) {
+    const auto is_known_by_id = [](const campaign::ListedFailure& entry) {
         return entry.status == Status::known && entry.folder.empty() && !entry.is_of_bug_list;
     };
-    std::erase_if(entries, [&](const ListedFailure& entry) {
+    std::erase_if(entries, [&](const campaign::ListedFailure& entry) {
         return is_known_by_id(entry) && !plan.options.known.contains(entry.finding.id);
     });
-    for (ListedFailure& entry : entries)
+    for (campaign::ListedFailure& entry : entries)
         for (const scenarios::Project::Known& known : plan.project.known)
             if (is_known_by_id(entry) && known.id.text == entry.finding.id) {
                 entry.reason = known.reason.text;
@@ -136,7 +140,7 @@ void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entri
             }
 }
 
-void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
+void compare_advice(const TestPlan& plan, const Baseline& now, campaign::Digest& digest) {
     if (!plan.baseline || !plan.searches) return;
     std::vector<std::string> lines;
     for (const auto& [id, sentence] : now.worse_than(*plan.baseline))
@@ -148,23 +152,24 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
 // Turns a campaign's summary into that of a test: each remaining failure is new, and the totals
 // count failures by their status. The next step is about the first failure that needs one: to
 // remove the entry of one that is gone or, with --verbose, to fix or accept a new one.
-void conclude_test(const TestPlan& plan, Digest& digest) {
+void conclude_test(const TestPlan& plan, campaign::Digest& digest) {
     std::map<Status, int> counts;
     std::string step;
     // An interruption is no failure to list. The verdict line mentions it.
-    std::erase_if(digest.failures, [](const ListedFailure& failure) {
+    std::erase_if(digest.failures, [](const campaign::ListedFailure& failure) {
         return failure.finding.verdict == scenarios::Verdict::interrupted;
     });
-    for (ListedFailure& failure : digest.failures)
+    for (campaign::ListedFailure& failure : digest.failures)
         if (failure.status == Status::found) failure.status = Status::is_new;
-    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
+    for (const campaign::ListedFailure& failure : campaign::once_for_each_run(digest.failures)) {
         if (!failure.sums_up_others()) ++counts[failure.status];
         if (!step.empty() || failure.folder.empty()) continue;
         // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
         if (plan.options.verbose && failure.status == Status::is_new &&
             failure.finding.verdict != scenarios::Verdict::usage)
-            step = next_step("fix it, or mark it as known",
-                             "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
+            step = campaign::next_step(
+                "fix it, or mark it as known",
+                "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
         if (failure.status == Status::gone && digest.verdict == scenarios::Verdict::passed)
             step = fmt::format(
                 "next, if you have fixed it, remove the [[known]] entry for {}; keep its folder\n",
@@ -191,7 +196,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
 
 // Runs the test, sorts its failures into new, old, known, and gone, and prints and saves the
 // summary. Returns the exit code.
-int run_test(const TestPlan& plan, CampaignFolder& folder) {
+int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
     // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
         print_err("using fresh seeds from {}\n", plan.search.seeds->first);
@@ -200,16 +205,17 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     if (plan.saves_baseline && !plan.options.is_interrupted() && !runs.has_stopped_early()) {
         std::error_code reported_by_write;
         create_directories(std::filesystem::path(baseline_file).parent_path(), reported_by_write);
-        if (write_file(baseline_file, runs.advice().to_json()))
+        if (host::write_file(baseline_file, runs.advice().to_json()))
             print_err("wrote {}\n", baseline_file);
     }
-    Pipeline& pipeline = runs.pipeline();
-    Digest digest = pipeline.summarize([&plan] { return !plan.options.is_interrupted(); },
-                                       [&](const auto& causes, auto& entries) {
-                                           list_by_status(plan, pipeline, causes, entries);
-                                       });
+    campaign::Pipeline& pipeline = runs.pipeline();
+    campaign::Digest digest =
+        pipeline.summarize([&plan] { return !plan.options.is_interrupted(); },
+                           [&](const auto& causes, auto& entries) {
+                               list_by_status(plan, pipeline, causes, entries);
+                           });
     explain_known_words(plan, digest.failures);
-    digest.details += rate_lines(pipeline.classifier().listed_bugs());
+    digest.details += campaign::rate_lines(pipeline.classifier().listed_bugs());
     if (!runs.calm_summary().empty()) digest.details += runs.calm_summary() + "\n";
     if (!runs.has_stopped_early()) {
         compare_advice(plan, runs.advice(), digest);
@@ -231,7 +237,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
         ChangeSummary(plan, pipeline).add_effects(digest);
     else
         suggest_base(plan, digest);
-    write_file(folder.report_file(), to_text(digest, Length::complete));
+    host::write_file(folder.report_file(), to_text(digest, campaign::Length::complete));
     const int code = pipeline.finish(digest, plan.options);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has
     // changed, so a CI job that always passes --resume would get this verdict forever.

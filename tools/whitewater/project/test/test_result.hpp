@@ -6,6 +6,6 @@
 namespace whitewater::tools {
 
 // Leaves the new failures in the folder, prints the result, and returns the exit code.
-int run_test(const TestPlan& plan, CampaignFolder& folder);
+int run_test(const TestPlan& plan, campaign::CampaignFolder& folder);
 
 }  // namespace whitewater::tools

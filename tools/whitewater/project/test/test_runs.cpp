@@ -24,10 +24,10 @@ namespace {
 
 constexpr Duration time_between_log_lines = seconds(30);
 
-Plan plan_of_test(const TestPlan& test) {
-    Plan plan;
+campaign::Plan plan_of_test(const TestPlan& test) {
+    campaign::Plan plan;
     if (test.searches) plan.scenarios = test.search.scenarios;
-    plan = plan_of(test.options, test.scenarios, plan);
+    plan = campaign::plan_of(test.options, test.scenarios, plan);
     plan.options = test.search.options;
     plan.ends_at_failure = test.fails_fast;
     for (const KeptFailure& kept : test.kept)
@@ -37,14 +37,15 @@ Plan plan_of_test(const TestPlan& test) {
 
 // Returns the runs of the search. They go on past their failures, so that a known one can't hide a
 // new one later in the same run.
-Runs runs_of_search(const TestPlan& test) {
-    Runs runs = Runs::of(test.search, test.search_options).value();
+campaign::Runs runs_of_search(const TestPlan& test) {
+    campaign::Runs runs = campaign::Runs::of(test.search, test.search_options).value();
     runs.reach = SeparationScope::whole_run;
     return runs;
 }
 
-SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
-    SimulationOptions options = static_cast<const SimulationOptions&>(test.options);
+campaign::SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
+    campaign::SimulationOptions options =
+        static_cast<const campaign::SimulationOptions&>(test.options);
     example.add_options_to(options);
     if (!example.source.upgrade_from.empty()) {
         options.guest = test.kept_upgrades.at(example.source.upgrade_from);
@@ -55,20 +56,20 @@ SimulationOptions options_of_example(const TestPlan& test, const KeptExample& ex
     if (options.persistent_workers &&
         (options.guest != test.options.guest || options.strict != test.options.strict ||
          options.fail_on != test.options.fail_on))
-        options.persistent_workers = std::make_shared<programs::PersistentWorkers>();
+        options.persistent_workers = std::make_shared<workers::PersistentWorkers>();
     return options;
 }
 
 }  // namespace
 
-TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
+TestRuns::TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder)
     : test_(plan),
       folder_(folder),
       search_(runs_of_search(plan)),
       plan_(plan_of_test(plan)),
       pipeline_(plan_, *this,
                 {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.options.shrinks},
-                 .page = PageFile(folder.page_file()),
+                 .page = campaign::PageFile(folder.page_file()),
                  .simulation = plan.options,
                  .show_comparison =
                      [this](double done) { show_progress(done, "comparing with the base"); },
@@ -77,17 +78,18 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
     pipeline_.classifier().list_bugs(scenarios::BugList(plan.known_bugs));
 }
 
-Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
-                             std::function<void()> show_progress) {
-    const auto original_of = [this](const RunId& run) { return original(run); };
+campaign::Trials TestRuns::trials_with(const std::shared_ptr<rafts::Guest>& version,
+                                       std::function<void()> show_progress) {
+    const auto original_of = [this](const scenarios::RunId& run) { return original(run); };
     return {version, original_of, test_.options, std::move(show_progress)};
 }
 
 std::string TestRuns::command_for(const FailedRun& failed) const {
-    const RunId run = failed.run;
-    if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
-    return command_to_run(with_known_ids(options_of(run), failed.behind),
-                          scenario_of(run).source.file, {run.seed, run.seed});
+    const scenarios::RunId run = failed.run;
+    if (run.scenario < first_file_)
+        return campaign::command_to_repeat(test_.search, run, failed.behind);
+    return campaign::command_to_run(campaign::with_known_ids(options_of(run), failed.behind),
+                                    scenario_of(run).source.file, {run.seed, run.seed});
 }
 
 std::string TestRuns::folder_for(const scenarios::Finding& finding) const {
@@ -98,7 +100,7 @@ std::string TestRuns::folder_for_suspect(const scenarios::Finding& finding) cons
     return folder_named_after(finding, suspects_folder_);
 }
 
-OriginalRun TestRuns::original(const RunId& run) const {
+campaign::OriginalRun TestRuns::original(const scenarios::RunId& run) const {
     return {scenario_of(run), options_of(run)};
 }
 
@@ -108,14 +110,15 @@ OriginalRun TestRuns::original(const RunId& run) const {
 // early can't pass, so the summary gets a note of that.
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
-    ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::none);
+    campaign::ResumableSearch search(search_, folder_, pipeline_,
+                                     campaign::ResumableSearch::Shrinking::none);
     const auto goes_on = [&] { return !is_interrupted() && !pipeline_.has_failed_fast(); };
     add_untried_kept();
     retry_kept();
     if (!test_.scenarios.empty() && goes_on()) run_scenarios();
     if (test_.searches && folder_.has_results())
         print_err("the runs that {} has logged aren't rerun\n", folder_.path());
-    const auto count_advice = [this](const RunRecord& record) { advice_.add(record); };
+    const auto count_advice = [this](const campaign::RunRecord& record) { advice_.add(record); };
     if (test_.searches && goes_on())
         if (const auto code = search.run(search_.task(), count_advice)) return code;
     has_stopped_early_ = pipeline_.has_failed_fast();
@@ -180,10 +183,11 @@ void TestRuns::retry_kept() {
         pipeline_.summary().add_time(first_kept_ + i, watch.elapsed());
     }
     for (const auto& [position, example, judged] : runs) {
-        const RunId run{judged.result.seed, position};
+        const scenarios::RunId run{judged.result.seed, position};
         kept_reruns_.insert_or_assign(run, std::pair(judged.scenario, example));
         pipeline_.variants().end_workers();  // they don't know this run
-        take(record_of(run, {.result = judged.result, .failures = judged.failures}), judged.result);
+        take(campaign::record_of(run, {.result = judged.result, .failures = judged.failures}),
+             judged.result);
     }
 }
 
@@ -192,11 +196,12 @@ void TestRuns::retry_kept() {
 // bug. That takes long for a known failure that was fixed, so the user gets a hint.
 scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& example) {
     const KeptFailure& kept = test_.kept[index];
-    const SimulationOptions options = options_of_example(test_, example);
+    const campaign::SimulationOptions options = options_of_example(test_, example);
     const auto report = [&] { show_progress(fraction_of(index, test_.kept.size()), kept.folder); };
     report();
     const auto executor = [&](const std::set<std::string>& known) {
-        return std::make_unique<PoolExecutor>(with_known_ids(options, known), report);
+        return std::make_unique<campaign::PoolExecutor>(campaign::with_known_ids(options, known),
+                                                        report);
     };
     const auto announce_more = [&](std::size_t runs) {
         pipeline_.line().clear();
@@ -206,71 +211,75 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
                 "  if you have fixed it, remove its [[known]] entry to shorten this check\n",
                 example.folder, runs);
     };
-    return try_again(example, {executor, run_options(options).guest, announce_more});
+    return try_again(example, {executor, campaign::run_options(options).guest, announce_more});
 }
 
 // Runs the project's scenario files. As with `run`, a scenario's only run fails if it is vacuous,
 // and so does a `must violate` line that no seed fulfills.
 void TestRuns::run_scenarios() {
     const std::vector<Scenario>& files = test_.scenarios;
-    std::vector<programs::SeedRange> work;
+    std::vector<workers::SeedRange> work;
     for (std::size_t i = 0; i < files.size(); ++i) {
-        const Seeds own = own_seeds(files[i]);
+        const campaign::Seeds own = campaign::own_seeds(files[i]);
         // A `must violate` line holds only for its own seeds, so the profile can't replace them.
-        const Seeds seeds = files[i].setup.must ? own : test_.scenario_seeds.value_or(own);
+        const campaign::Seeds seeds =
+            files[i].setup.must ? own : test_.scenario_seeds.value_or(own);
         work.push_back({i, seeds.first, seeds.last});
     }
-    Summary& summary = pipeline_.summary();
-    const auto take_result = [&](const RunId& run, ScenarioAnswer answer) {
+    campaign::Summary& summary = pipeline_.summary();
+    const auto take_result = [&](const scenarios::RunId& run, campaign::ScenarioAnswer answer) {
         const Scenario& scenario = scenario_of(run);
-        if (was_interrupted(answer.result)) return AfterRun::nothing;
+        if (was_interrupted(answer.result)) return campaign::AfterRun::nothing;
         show_progress(fraction_of(run.scenario - first_file_, files.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
         // Keep the failed steps of different scenarios apart, although they may have the same ID.
         for (FailedRun& failed : answer.failures)
             failed.pattern = within(scenario, failed.finding, failed.pattern);
-        RunRecord record = record_of(run, answer);
-        const programs::SeedRange& seeds = work[run.scenario - first_file_];
+        campaign::RunRecord record = campaign::record_of(run, answer);
+        const workers::SeedRange& seeds = work[run.scenario - first_file_];
         if (seeds.first != seeds.last) excuse_vacuous(record.result);
         take(std::move(record), answer.result);
-        if (pipeline_.has_failed_fast()) return AfterRun::nothing;
+        if (pipeline_.has_failed_fast()) return campaign::AfterRun::nothing;
         // One run with the expected violation is enough, so skip the scenario's other seeds.
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
-            return AfterRun::scenario;
+            return campaign::AfterRun::scenario;
         if (scenario.setup.must && run.seed == seeds.last)
             summary.add_unmet_must_violate(
                 run.scenario, *scenario.setup.must,
-                command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
-        return pipeline_.has_failed_fast() ? AfterRun::nothing : AfterRun::run;
+                campaign::command_to_run(test_.options, scenario.source.file,
+                                         campaign::own_seeds(scenario)));
+        return pipeline_.has_failed_fast() ? campaign::AfterRun::nothing : campaign::AfterRun::run;
     };
-    const ScenarioTask task{.options = run_options(test_.options),
-                            .wants_ingredients = true,
-                            .reach = SeparationScope::whole_run};
+    const campaign::ScenarioTask task{.options = campaign::run_options(test_.options),
+                                      .wants_ingredients = true,
+                                      .reach = SeparationScope::whole_run};
     // The workers count only the files, but `plan_` has the search before them.
-    const auto run_of = [this](RunId run) { return RunId{run.seed, first_file_ + run.scenario}; };
-    const CampaignRequest request{
+    const auto run_of = [this](scenarios::RunId run) {
+        return scenarios::RunId{run.seed, first_file_ + run.scenario};
+    };
+    const campaign::CampaignRequest request{
         .work = work,
-        .task = task_of(files, task),
-        .scenario_of = [this](const RunId& run) { return scenario_of(run); },
+        .task = campaign::task_of(files, task),
+        .scenario_of = [this](const scenarios::RunId& run) { return scenario_of(run); },
         .take = take_result,
         .show_progress = [](const Activity&) {},
         .run_of = run_of,
         .slow_run_after = std::chrono::minutes(1),
         .reach = SeparationScope::whole_run};
-    run_campaign(request, test_.options, summary.times());
+    campaign::run_campaign(request, test_.options, summary.times());
 }
 
 // The release comes from the registry or the installed package. A tag of that name in the user's
 // repository may have their own changes. Without the release, the test still saves its failures, so
 // that the user can keep them.
-std::shared_ptr<Guest> TestRuns::open_release() {
+std::shared_ptr<rafts::Guest> TestRuns::open_release() {
     if (test_.release.empty()) return nullptr;
     pipeline_.line().clear();
     std::string reason;
     // A fork may have tagged a version that upstream never released.
     for (const std::string& version : test_.release_versions) {
         title_of_base_ = test_.library + " " + version;
-        auto release = Guest::build(test_.release, {version}, test_.options.terms);
+        auto release = rafts::Guest::build(test_.release, {version}, test_.options.terms);
         if (release) release = release.value()->upgraded_like(*test_.options.guest);
         if (release) return *release;
         if (test_.options.is_interrupted()) return nullptr;
@@ -316,15 +325,15 @@ void TestRuns::count_calm(const CalmExample& example) {
     const std::uint64_t seed = example.scenario.setup.seed;
     const std::string file = fmt::format("{}/calm-{}.scenario", folder_.path(), seed);
     const std::string text = print(example.scenario);
-    write_file(file, text);
+    host::write_file(file, text);
     const std::vector files{scenarios::parse(text, file).value()};
-    const RunId run{seed, plan_.scenarios.size()};
+    const scenarios::RunId run{seed, plan_.scenarios.size()};
     calm_scenarios_.push_back(files.front());
     plan_.scenarios.push_back({file, text});
     pipeline_.summary().extend_to_plan();
-    const auto take_result = [&](const RunId&, const ScenarioAnswer& answer) {
-        if (was_interrupted(answer.result)) return AfterRun::nothing;
-        RunRecord record = record_of(run, answer);
+    const auto take_result = [&](const scenarios::RunId&, const campaign::ScenarioAnswer& answer) {
+        if (was_interrupted(answer.result)) return campaign::AfterRun::nothing;
+        campaign::RunRecord record = campaign::record_of(run, answer);
         std::vector<FailedRun> confirmed;
         for (FailedRun failed : record.failures)
             for (scenarios::Suspect suspect : example.suspects) {
@@ -337,20 +346,21 @@ void TestRuns::count_calm(const CalmExample& example) {
             }
         record.keep_only_failures(std::move(confirmed), "a failure that isn't new");
         take(std::move(record), answer.result);
-        return AfterRun::nothing;
+        return campaign::AfterRun::nothing;
     };
-    const ScenarioTask task{.options = run_options(test_.options),
-                            .wants_ingredients = true,
-                            .reach = SeparationScope::whole_run};
-    const CampaignRequest request{.work = {{0, seed, seed}},
-                                  .task = task_of(files, task),
-                                  .scenario_of = [&files](const RunId&) { return files.front(); },
-                                  .take = take_result,
-                                  .show_progress = [](const Activity&) {},
-                                  .run_of = [&run](RunId) { return run; },
-                                  .slow_run_after = std::chrono::minutes(1),
-                                  .reach = SeparationScope::whole_run};
-    run_campaign(request, test_.options, pipeline_.summary().times());
+    const campaign::ScenarioTask task{.options = campaign::run_options(test_.options),
+                                      .wants_ingredients = true,
+                                      .reach = SeparationScope::whole_run};
+    const campaign::CampaignRequest request{
+        .work = {{0, seed, seed}},
+        .task = campaign::task_of(files, task),
+        .scenario_of = [&files](const scenarios::RunId&) { return files.front(); },
+        .take = take_result,
+        .show_progress = [](const Activity&) {},
+        .run_of = [&run](scenarios::RunId) { return run; },
+        .slow_run_after = std::chrono::minutes(1),
+        .reach = SeparationScope::whole_run};
+    campaign::run_campaign(request, test_.options, pipeline_.summary().times());
 }
 
 // A known bug that is fixed must lose its entry, or that would later excuse its return. This needs
@@ -390,26 +400,26 @@ std::string TestRuns::evidence_from_base(const KeptFailure& kept) {
     if (rerun == kept_reruns_.end()) return {};
     const KeptExample& example = *rerun->second.second;
     const auto report = [&] { show_progress(1, kept.folder); };
-    Trials base = trials_with(test_.options.base, report);
-    Trials change = trials_with(test_.options.guest, report);
+    campaign::Trials base = trials_with(test_.options.base, report);
+    campaign::Trials change = trials_with(test_.options.guest, report);
     scenarios::Suspect suspect{.run = rerun->first,
                                .id = example.symptom.empty() ? example.finding.id : example.symptom,
                                .time = example.finding.at};
     // NOLINTNEXTLINE(readability-suspicious-call-argument): the versions swap their roles
     scenarios::VersionComparison reversed(
-        base, change, scenarios::brief_share_of(events_to_compare(*test_.options.guest)));
+        base, change, scenarios::brief_share_of(campaign::events_to_compare(*test_.options.guest)));
     reversed.add({&suspect});
     reversed.decide_rest();
     if (suspect.attribution != scenarios::Attribution::is_new) return {};
     return evidence_for(suspect, "the base", "the change");
 }
 
-void TestRuns::take(RunRecord record, const scenarios::RunResult& result) {
+void TestRuns::take(campaign::RunRecord record, const scenarios::RunResult& result) {
     pipeline_.count(std::move(record));
     pipeline_.save_and_announce(&result);
 }
 
-Scenario TestRuns::scenario_of(const RunId& run) const {
+Scenario TestRuns::scenario_of(const scenarios::RunId& run) const {
     if (run.scenario < first_file_) return search_.scenario(run);
     if (run.scenario >= first_calm_) return calm_scenarios_[run.scenario - first_calm_];
     if (run.scenario >= first_kept_) return kept_reruns_.at(run).first;
@@ -418,9 +428,10 @@ Scenario TestRuns::scenario_of(const RunId& run) const {
     return scenario;
 }
 
-SimulationOptions TestRuns::options_of(const RunId& run) const {
+campaign::SimulationOptions TestRuns::options_of(const scenarios::RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
-    SimulationOptions options = static_cast<const SimulationOptions&>(test_.options);
+    campaign::SimulationOptions options =
+        static_cast<const campaign::SimulationOptions&>(test_.options);
     if (run.scenario < first_kept_) return options;
     if (run.scenario < first_calm_) return options_of_example(test_, *kept_reruns_.at(run).second);
     // A calm scenario has taken what it can use from --set. A lossy network must not come back.

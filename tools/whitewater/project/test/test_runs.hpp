@@ -10,17 +10,17 @@
 
 namespace whitewater::tools {
 
-class TestRuns final : RunSource {
+class TestRuns final : campaign::RunSource {
   public:
     // Both arguments must outlive this object. REQUIRES: the folder is locked.
-    TestRuns(const TestPlan& plan, CampaignFolder& folder);
+    TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder);
 
     // Runs the saved failures, the scenarios, and the search, and compares with the version
     // before the change, if any. Ends early after Ctrl-C. Returns an exit code if the folder can't
     // be read or written.
     std::optional<int> run_all();
 
-    Pipeline& pipeline() { return pipeline_; }
+    campaign::Pipeline& pipeline() { return pipeline_; }
     // Returns true if --fail-fast has ended the runs, or the comparison with the base.
     bool has_stopped_early() const { return has_stopped_early_; }
     const Baseline& advice() const { return advice_; }
@@ -28,50 +28,52 @@ class TestRuns final : RunSource {
     const std::string& calm_summary() const { return calm_summary_; }
 
     // Returns an object that repeats the test's runs with this version of the Raft.
-    Trials trials_with(const std::shared_ptr<Guest>& version, std::function<void()> show_progress);
+    campaign::Trials trials_with(const std::shared_ptr<rafts::Guest>& version,
+                                 std::function<void()> show_progress);
     void show_progress(double done, const std::string& part);
 
   private:
     std::string command_for(const scenarios::FailedRun& failed) const override;
     std::string folder_for(const scenarios::Finding& finding) const override;
     std::string folder_for_suspect(const scenarios::Finding& finding) const override;
-    OriginalRun original(const RunId& run) const override;
+    campaign::OriginalRun original(const scenarios::RunId& run) const override;
 
     void add_untried_kept();
     void retry_kept();
     scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
-    std::shared_ptr<Guest> open_release();
+    std::shared_ptr<rafts::Guest> open_release();
     void finish_comparison();
     void run_calm();
     void count_calm(const CalmExample& example);
     void object_to_fixed_bugs();
     std::string evidence_from_base(const scenarios::KeptFailure& kept);
-    void take(RunRecord record, const scenarios::RunResult& result);
-    scenarios::Scenario scenario_of(const RunId& run) const;
-    SimulationOptions options_of(const RunId& run) const;
+    void take(campaign::RunRecord record, const scenarios::RunResult& result);
+    scenarios::Scenario scenario_of(const scenarios::RunId& run) const;
+    campaign::SimulationOptions options_of(const scenarios::RunId& run) const;
 
     const TestPlan& test_;
     std::string title_of_base_ = test_.base.title;  // or of the release, once that is open
-    CampaignFolder& folder_;
-    const Runs search_;
+    campaign::CampaignFolder& folder_;
+    const campaign::Runs search_;
     // The settings and scenarios of the whole test: the random scenario, if there is a search, then
     // the files, and then one for each failure that `whitewater keep` has saved. The
     // calm runs that the summary shows are appended in the end.
-    Plan plan_;
+    campaign::Plan plan_;
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
     const std::size_t first_calm_ = first_kept_ + test_.kept.size();
     std::vector<scenarios::Scenario> calm_scenarios_;
     std::string calm_summary_;
     const std::string suspects_folder_ = folder_.path() + "/unattributed";
-    Pipeline pipeline_;
+    campaign::Pipeline pipeline_;
     Baseline advice_;
     bool has_stopped_early_ = false;
     std::optional<scenarios::Finding> missing_release_;
     std::vector<scenarios::Finding> doubts_;  // about regression tests that couldn't tell
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
-    std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_reruns_;
+    std::map<scenarios::RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>>
+        kept_reruns_;
     Stopwatch watch_;
     Duration last_log_line_;
 };

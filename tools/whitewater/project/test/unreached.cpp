@@ -30,16 +30,18 @@ namespace {
 // The test itself doesn't use it. It is slower, and a failure has to replay with the user's build.
 
 struct CountingBuild {
-    std::shared_ptr<Guest> guest;
-    BuiltAdapter adapter;                 // its builder reads the counters
-    std::shared_ptr<ProjectCopy> copy{};  // in which the project's `build` has run, if it had to
+    std::shared_ptr<rafts::Guest> guest;
+    rafts::BuiltAdapter adapter;  // its builder reads the counters
+    std::shared_ptr<campaign::ProjectCopy>
+        copy{};  // in which the project's `build` has run, if it had to
 };
 
-Result<CountingBuild> build_library_for_counting(const SimulationOptions& options) {
+Result<CountingBuild> build_library_for_counting(const campaign::SimulationOptions& options) {
     const scenarios::RaftSource& source = options.guest->source();
-    const BuildRequest request{
+    const rafts::BuildRequest request{
         .version = source.version, .checkout = source.checkout, .has_coverage = true};
-    const Result<std::shared_ptr<Guest>> guest = Guest::build(source.file, request, options.terms);
+    const Result<std::shared_ptr<rafts::Guest>> guest =
+        rafts::Guest::build(source.file, request, options.terms);
     if (!guest) return guest.errors();
     return CountingBuild{*guest, *guest.value()->built()};
 }
@@ -51,11 +53,12 @@ bool names_absolute_path_in(const fs::path& folder, const scenarios::Project& pr
 }
 
 // Returns the only ChangedFile::language that such an adapter can count.
-std::string language_of_adapter(const Guest& guest) {
+std::string language_of_adapter(const rafts::Guest& guest) {
     if (guest.is_program()) return "go";
     // The messages of Rust's standard library name its sources, even in a stripped file.
-    return has_any(content_of(fs::canonical(guest.source().file)), {"library/core/src/"}) ? "rust"
-                                                                                          : "c";
+    return has_any(campaign::content_of(fs::canonical(guest.source().file)), {"library/core/src/"})
+               ? "rust"
+               : "c";
 }
 
 // Builds the changed Raft once more, so that it counts the statements that it executes. A library's
@@ -66,11 +69,11 @@ std::string language_of_adapter(const Guest& guest) {
 // REQUIRES: the plan's base has sources.
 Result<CountingBuild> build_for_counting(const TestPlan& plan,
                                          const std::vector<ChangedFile>& files) {
-    const Guest& tested = *plan.options.guest;
+    const rafts::Guest& tested = *plan.options.guest;
     if (tested.built()) return build_library_for_counting(plan.options);
     scenarios::Project project = plan.project;
-    const BaseFiles& sources = plan.base.sources->change;
-    if (!project.build || !is_raft_of(project, tested.source()))
+    const campaign::BaseFiles& sources = plan.base.sources->change;
+    if (!project.build || !campaign::is_raft_of(project, tested.source()))
         return about(project.file, "whitewater.toml has no 'build' for this Raft");
     // With such a path, the copy would build or run the original files, which don't count.
     if (names_absolute_path_in(sources.folder(), project))
@@ -80,32 +83,34 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     if (std::ranges::none_of(files, has_language))
         return about(project.file, "this kind of adapter can't count the changed code");
 
-    const fs::path builder = installed_folder("guests") / "coverage/builder";
+    const fs::path builder = host::installed_folder("guests") / "coverage/builder";
     const std::string script =
         fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
                     single_quoted(project.build.text));
-    const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
-                                                    ProjectCopy::Purpose::coverage);
+    const auto copy =
+        std::make_shared<campaign::ProjectCopy>(campaign::files_of(sources), sources.below, script,
+                                                campaign::ProjectCopy::Purpose::coverage);
     if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test
         print_err("building the change for coverage in {}\n", copy->folder().string());
-        if (const BuildOutcome build = copy->build(); !build)
+        if (const rafts::BuildOutcome build = copy->build(); !build)
             return about(project.file, "the coverage build failed" + build.places_text());
     }
     // The project's paths are relative to its file, so this makes them point into the copy.
     project.file = copy->folder() / scenarios::project_file;
-    const Result<std::shared_ptr<Guest>> guest = open_raft_of(project, plan.options.terms);
+    const Result<std::shared_ptr<rafts::Guest>> guest =
+        campaign::open_raft_of(project, plan.options.terms);
     if (!guest) return guest.errors();
     // The kit for Rust looks for the adapter where its own builds have it.
     const fs::path link = copy->entry() / "adapter.so";
     fs::remove(link);
     if (!tested.is_program()) fs::create_symlink(raft_of(project).file, link);
     copy->mark_whole();
-    return CountingBuild{*guest, {LibraryManifest{"", copy->folder(), builder}, link}, copy};
+    return CountingBuild{*guest, {rafts::LibraryManifest{"", copy->folder(), builder}, link}, copy};
 }
 
 struct ChangeCoverage {
     std::size_t changed = 0;  // the changed functions that are part of the adapter
-    std::vector<UnreachedFunction> unreached{};
+    std::vector<campaign::UnreachedFunction> unreached{};
     std::size_t runs = 0;
     bool lacks_crashes = false;  // a crash has lost the counters of its run
 
@@ -146,7 +151,7 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
     const std::vector<scenarios::RunOfChange> runs =
         sample_of(test.pipeline().classifier().effects().runs());
     ChangeCoverage coverage;
-    Trials version = test.trials_with(build.guest, [&] {
+    campaign::Trials version = test.trials_with(build.guest, [&] {
         test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
     });
     version.count_statements_in(counters);
@@ -160,13 +165,13 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
         coverage.runs += trials.size();
         if (fs::is_empty(counters)) return about("", "no run has saved its counters");
         // The counters add up over all steps, so this result replaces that of the step before.
-        const Result<std::vector<CoveredFunction>> functions =
-            read_coverage(build.adapter, counters);
+        const Result<std::vector<rafts::CoveredFunction>> functions =
+            rafts::read_coverage(build.adapter, counters);
         if (!functions) return functions.errors();
-        const std::vector<CoveredFunction> changed = changed_functions(files, *functions);
+        const std::vector<rafts::CoveredFunction> changed = changed_functions(files, *functions);
         coverage.changed = changed.size();
         coverage.unreached.clear();
-        for (const CoveredFunction& function : changed) {
+        for (const rafts::CoveredFunction& function : changed) {
             const bool was_called = function.executed > 0;
             if (was_called && function.missed_lines.empty()) continue;
             coverage.unreached.push_back(
@@ -179,7 +184,7 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
 }
 
 // Returns "step (line 12)" or "step (3 lines from 12)", or only the name if no run has called it.
-std::string name_with_lines(const UnreachedFunction& function) {
+std::string name_with_lines(const campaign::UnreachedFunction& function) {
     if (!function.was_called) return function.name;
     const std::set<std::uint64_t>& lines = function.missed_lines;
     if (lines.size() == 1) return fmt::format("{} (line {})", function.name, *lines.begin());
@@ -188,7 +193,7 @@ std::string name_with_lines(const UnreachedFunction& function) {
 
 // Adds notes on which changed functions no run has reached, by file, because the test says nothing
 // about those. The wording admits it if only a sample of the runs was counted, or crashes were not.
-void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
+void add_to_digest(const ChangeCoverage& coverage, campaign::Digest& digest) {
     constexpr std::size_t room_for_names = 300;
     digest.unreached = coverage.unreached;
     if (coverage.changed == 0) {
@@ -212,17 +217,17 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
         fmt::format("of {}, {} reached {}; the adapter may need an option or a call for:", changed,
                     subject, fmt::join(parts, ", or ")));
     std::map<std::string, std::vector<std::string>> names_by_file;
-    for (const UnreachedFunction& function : coverage.unreached)
+    for (const campaign::UnreachedFunction& function : coverage.unreached)
         names_by_file[function.file].push_back(name_with_lines(function));
     for (const auto& [file, names] : names_by_file)
         digest.notes.push_back(
-            fmt::format("  {}: {}", file, abbreviated_list(names, room_for_names)));
+            fmt::format("  {}: {}", file, campaign::abbreviated_list(names, room_for_names)));
 }
 
 // Finds the changed code that no run has reached, and adds it to the digest. Returns why it
 // couldn't, or an empty string. It replaces the folder `scratch`.
 std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scratch,
-                       Digest& digest) {
+                       campaign::Digest& digest) {
     const fs::path counters = scratch / "counters";
     fs::remove_all(scratch);  // a killed test may have left counters of other code
     fs::create_directories(counters);
@@ -240,8 +245,8 @@ std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scr
 
 // Adds to the summary which changed functions the test's runs never reached. That is only a hint,
 // so any obstacle becomes a note, and never fails the test.
-void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignFolder& folder,
-                           Digest& digest) {
+void add_unreached_changes(const TestPlan& plan, TestRuns& runs,
+                           const campaign::CampaignFolder& folder, campaign::Digest& digest) {
     if (!plan.base.sources || digest.runs == 0 || plan.options.is_interrupted()) return;
     if (scenarios::is_course_lab(plan.options.guest->raft())) return;  // its builder can't count
     const fs::path scratch = fs::absolute(folder.path()) / ".whitewater-coverage";

@@ -7,7 +7,7 @@ namespace whitewater::tools {
 
 // Adds them to the summary, or a note on why they are unknown. Never changes the verdict.
 // REQUIRES: the test has a base, and has run.
-void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignFolder& folder,
-                           Digest& digest);
+void add_unreached_changes(const TestPlan& plan, TestRuns& runs,
+                           const campaign::CampaignFolder& folder, campaign::Digest& digest);
 
 }  // namespace whitewater::tools

@@ -36,7 +36,7 @@ bool has_data = false;
 void note_error(int& error) {
     if (error != 0) return;
     error = errno != 0 ? errno : EIO;
-    if (error == EPIPE && request_stop()) losses.has_stopped_command = true;
+    if (error == EPIPE && host::request_stop()) losses.has_stopped_command = true;
 }
 
 void write(std::FILE* to, std::string_view text, int& error) {
@@ -54,7 +54,7 @@ bool is_plain(std::string_view text) {
 void write_escaped(std::FILE* to, std::string_view text, std::size_t width, int& error) {
     const auto decorate = has_colors(fileno(to)) ? highlighted : nullptr;
     if (width == 0 && decorate == nullptr && is_plain(text)) return write(to, text, error);
-    write(to, wrapped_lines(printable_lines(text), width, 2, decorate), error);
+    write(to, host::wrapped_lines(printable_lines(text), width, 2, decorate), error);
 }
 
 }  // namespace
@@ -68,11 +68,11 @@ void print_err_lines(std::string_view text) {
 }
 
 void print_wrapped(std::string_view text) {
-    write_escaped(stdout, text, terminal_width(STDOUT_FILENO), losses.out);
+    write_escaped(stdout, text, host::terminal_width(STDOUT_FILENO), losses.out);
 }
 
 void print_err_wrapped(std::string_view text) {
-    write_escaped(stderr, text, terminal_width(STDERR_FILENO), losses.err);
+    write_escaped(stderr, text, host::terminal_width(STDERR_FILENO), losses.err);
 }
 
 void print_json_lines(std::string_view lines) {

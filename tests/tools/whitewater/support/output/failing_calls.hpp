@@ -13,14 +13,14 @@ namespace whitewater::tools {
 class FailingCalls {
   public:
     FailingCalls(int n, const std::function<bool()>& event) : left_(n) {
-        FileCalls& calls = file_calls();
+        host::FileCalls& calls = host::file_calls();
         calls.open = wrapped(event, calls.open);
         calls.write = wrapped(event, calls.write);
         calls.fsync = wrapped(event, calls.fsync);
         calls.close = wrapped(event, calls.close);
         calls.rename = wrapped(event, calls.rename);
     }
-    ~FailingCalls() { file_calls() = FileCalls(); }
+    ~FailingCalls() { host::file_calls() = host::FileCalls(); }
     FailingCalls(const FailingCalls&) = delete;
     FailingCalls& operator=(const FailingCalls&) = delete;
 

@@ -38,7 +38,7 @@ std::string new_text_of(const ReplacedFiles& files, const WritingCommand& one) {
     return text;
 }
 
-TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
+TEST(host::FileWriter, KeepsTheOldFileIfAnyCallFails) {
     const ReplacedFiles files;
     for (const WritingCommand& one : files.commands()) {
         const std::string new_text = new_text_of(files, one);
@@ -80,7 +80,7 @@ int status_of(const WritingCommand& one, int n, void (*event)(), bool& is_over) 
     return status;
 }
 
-TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
+TEST(host::FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
     const ReplacedFiles files;
     for (const WritingCommand& one : files.commands()) {
         const std::string new_text = new_text_of(files, one);
@@ -94,7 +94,7 @@ TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
     }
 }
 
-TEST(FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
+TEST(host::FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
     const ReplacedFiles files;
     const WritingCommand& one = files.commands()[4];
     bool is_over = false;
@@ -107,7 +107,7 @@ TEST(FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
     }
 }
 
-TEST(FileWriter, KeepsPermissionsAndLinks) {
+TEST(host::FileWriter, KeepsPermissionsAndLinks) {
     const std::string file = file_of("file", "old");
     const std::string link = temporary_file("link");
     fs::remove(link);
@@ -115,24 +115,24 @@ TEST(FileWriter, KeepsPermissionsAndLinks) {
     constexpr auto permissions = fs::perms::owner_read | fs::perms::owner_write |
                                  fs::perms::group_read | fs::perms::others_exec;
     fs::permissions(file, permissions);
-    EXPECT_TRUE(write_file(link, "new"));
+    EXPECT_TRUE(host::write_file(link, "new"));
     EXPECT_TRUE(fs::is_symlink(link));
     EXPECT_EQ(testing::read_file(file), "new");
     EXPECT_EQ(fs::status(file).permissions(), permissions);
     fs::remove(file);
-    EXPECT_TRUE(write_file(link, "again"));  // the link leads nowhere
+    EXPECT_TRUE(host::write_file(link, "again"));  // the link leads nowhere
     EXPECT_TRUE(fs::is_symlink(link));
     EXPECT_EQ(testing::read_file(file), "again");
 }
 
-TEST(FileWriter, WritesDirectlyToDevicesAndStandardOutput) {
-    FileWriter full("/dev/full");
+TEST(host::FileWriter, WritesDirectlyToDevicesAndStandardOutput) {
+    host::FileWriter full("/dev/full");
     full.write("text");
     EXPECT_EQ(full.commit(), "cannot write /dev/full: No space left on device");
     ::testing::internal::CaptureStdout();  // redirects it to a file
     print_out("before ");
     for (const char* name : {"/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"}) {
-        FileWriter out(name);
+        host::FileWriter out(name);
         out.write("text ");
         EXPECT_EQ(out.commit(), "");
     }

@@ -12,7 +12,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 using namespace linearizability;
 
@@ -157,4 +157,4 @@ nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>&
     return ignored;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis
