@@ -134,12 +134,13 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     const explain::Explanation explanation = explanation_of(events);
     scenarios::ReplayReport report = replay_report_of(events, result, explanation, reproduction);
     report.faults = faults_of({result.seed, scenario}, events, explanation);
-    write(options_.html_file, replay_page(trace, report), run_remark + "open it in a browser");
+    campaign::write(options_.html_file, replay_page(trace, report),
+                    run_remark + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
     const std::string& file = options_.trace_file;
-    if (!file.ends_with(".jsonl")) return write(file, as_text(trace), remark);
+    if (!file.ends_with(".jsonl")) return campaign::write(file, as_text(trace), remark);
     // The text repeats each value that was read, so it may be far larger than the trace.
     host::FileWriter writer(file);
     sim::write_jsonl(trace_in(trace), [&writer](std::string_view text) { writer.write(text); });

@@ -49,7 +49,7 @@ Bytes last_digit(const workers::Assignment& assignment) {
     return bytes_of(std::to_string(assignment.seed % 10));
 }
 
-TEST(workers::Pool, ReturnsTheAnswersInTheOrderOfTheSeeds) {
+TEST(Pool, ReturnsTheAnswersInTheOrderOfTheSeeds) {
     const std::uint64_t most = ~std::uint64_t{0};
     for (const unsigned jobs : {1U, 2U, 5U})
         EXPECT_EQ(outcomes({{0, 8, 11}, {1, 7, 7}, {2, most - 1, most}}, last_digit, jobs),
@@ -57,7 +57,7 @@ TEST(workers::Pool, ReturnsTheAnswersInTheOrderOfTheSeeds) {
                   "2:18446744073709551615=5");
 }
 
-TEST(workers::Pool, ReturnsAnswersOfAnySize) {
+TEST(Pool, ReturnsAnswersOfAnySize) {
     const std::size_t size = 3'000'000;
     workers::Pool pool({{0, 1, 2}}, [](const workers::Assignment&) { return Bytes(size, 7); }, {});
     for (int i = 0; i < 2; ++i) EXPECT_EQ(pool.next()->answer, Bytes(size, 7));
@@ -67,7 +67,7 @@ TEST(workers::Pool, ReturnsAnswersOfAnySize) {
 // Seeds 1 to 200 make batches of 16.
 constexpr std::uint64_t many = 200;
 
-TEST(workers::Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
+TEST(Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
     const workers::WorkerTask task = [](const workers::Assignment& assignment) {
         std::signal(SIGSEGV, SIG_DFL);  // a sanitizer would exit instead
         if (assignment.seed % 16 == 3) std::raise(SIGSEGV);
@@ -88,7 +88,7 @@ TEST(workers::Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
 }
 
 // Otherwise, the order of the output would depend on the number of jobs.
-TEST(workers::Pool, PrintsNothingIfAnAssertionFailsInAWorker) {
+TEST(Pool, PrintsNothingIfAnAssertionFailsInAWorker) {
     const workers::WorkerTask task = [](const workers::Assignment&) -> Bytes {
         __assert_fail("a < b", "guest.c", 7, "vote");
         return {};
@@ -98,7 +98,7 @@ TEST(workers::Pool, PrintsNothingIfAnAssertionFailsInAWorker) {
     EXPECT_EQ(::testing::internal::GetCapturedStderr(), "");
 }
 
-TEST(workers::Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
+TEST(Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
     const workers::WorkerTask task = [](const workers::Assignment&) {
         static int calls = 0;
         return bytes_of(std::to_string(++calls));
@@ -109,7 +109,7 @@ TEST(workers::Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState
     EXPECT_EQ(outcomes({{0, 1, many}}, task, 5), one);
 }
 
-TEST(workers::Pool, StartsANewWorkerOnlyAfterADeathIfItReusesThem) {
+TEST(Pool, StartsANewWorkerOnlyAfterADeathIfItReusesThem) {
     const workers::WorkerTask task = [](const workers::Assignment& assignment) {
         static int calls = 0;
         if (assignment.seed == 100) ::_exit(3);
@@ -121,7 +121,7 @@ TEST(workers::Pool, StartsANewWorkerOnlyAfterADeathIfItReusesThem) {
     EXPECT_TRUE(all.ends_with("0:200=100")) << all;
 }
 
-TEST(workers::Pool, KillsAWorkerWhoseEventDoesNotEnd) {
+TEST(Pool, KillsAWorkerWhoseEventDoesNotEnd) {
     const workers::WorkerTask task = [](const workers::Assignment& assignment) {
         activity() = {.seed = assignment.seed, .is_simulating = true};
         while (assignment.seed == 2) {
@@ -137,7 +137,7 @@ TEST(workers::Pool, KillsAWorkerWhoseEventDoesNotEnd) {
 
 const workers::HangLimits impatient{.idle = std::chrono::milliseconds(200)};
 
-TEST(workers::Pool, AcceptsASleepThatDoesNotRepeat) {
+TEST(Pool, AcceptsASleepThatDoesNotRepeat) {
     const std::string mark = ::testing::TempDir() + "whitewater.Pool.has_slept";
     std::filesystem::remove(mark);
     const workers::WorkerTask task = [&mark](const workers::Assignment&) {
@@ -152,7 +152,7 @@ TEST(workers::Pool, AcceptsASleepThatDoesNotRepeat) {
 }
 
 // The worker waits for a program, which is stopped until the seed has been named as slow.
-TEST(workers::Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
+TEST(Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
     std::array<int, 2> ends{};
     ASSERT_EQ(::pipe2(ends.data(), O_NONBLOCK), 0);
     const workers::WorkerTask task = [&ends](const workers::Assignment&) {
@@ -176,7 +176,7 @@ TEST(workers::Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
     for (const int end : ends) ::close(end);
 }
 
-TEST(workers::Pool, GivesEachSeedItsOwnOutput) {
+TEST(Pool, GivesEachSeedItsOwnOutput) {
     const workers::WorkerTask task = [](const workers::Assignment& assignment) {
         std::fprintf(assignment.seed == 1 ? stdout : stderr, "seed %d", int(assignment.seed));
         if (assignment.seed == 3) ::_exit(1);
@@ -188,7 +188,7 @@ TEST(workers::Pool, GivesEachSeedItsOwnOutput) {
     EXPECT_EQ(pool.next()->death->output, "seed 3");
 }
 
-TEST(workers::Pool, LeavesOutTheRestOfAScenario) {
+TEST(Pool, LeavesOutTheRestOfAScenario) {
     for (const unsigned jobs : {1U, 5U}) {
         workers::Pool pool({{0, 1, 1'000'000'000}, {1, 5, 6}}, last_digit, {.jobs = jobs});
         EXPECT_EQ(text_of(*pool.next()), "0:1=1");
@@ -198,7 +198,7 @@ TEST(workers::Pool, LeavesOutTheRestOfAScenario) {
     }
 }
 
-TEST(workers::Pool, AsksItsWorkersToStopAndKillsThoseThatDoNot) {
+TEST(Pool, AsksItsWorkersToStopAndKillsThoseThatDoNot) {
     const workers::WorkerTask task = [](const workers::Assignment& assignment) {
         activity().is_simulating = true;
         while (!assignment.should_stop() || assignment.seed == 2) ::usleep(100);
@@ -209,7 +209,7 @@ TEST(workers::Pool, AsksItsWorkersToStopAndKillsThoseThatDoNot) {
 }
 
 // Holds the write end of a pipe in a worker, and kills the process that started this worker.
-TEST(workers::Pool, LeavesNoWorkerBehindIfTheMainProcessIsKilled) {
+TEST(Pool, LeavesNoWorkerBehindIfTheMainProcessIsKilled) {
     std::array<int, 2> ends{};
     ASSERT_EQ(::pipe(ends.data()), 0);
     const pid_t main = ::fork();

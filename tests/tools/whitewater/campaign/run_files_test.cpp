@@ -42,7 +42,7 @@ std::uint64_t number_after(const std::string& text, const std::string& words) {
     return at == std::string::npos ? 0 : std::stoull(text.substr(at + words.size()));
 }
 
-TEST(campaign::RunFiles, ShowTheFirstFailureOfManySeeds) {
+TEST(RunFiles, ShowTheFirstFailureOfManySeeds) {
     const std::string scenario = on_disk(wrong_guess);
     std::uint64_t passes = 1;  // start with a seed that passes
     while (result_of(run_command, {scenario, "--seed", std::to_string(passes)}).code != 0) ++passes;
@@ -60,7 +60,7 @@ TEST(campaign::RunFiles, ShowTheFirstFailureOfManySeeds) {
     }
 }
 
-TEST(campaign::RunFiles, ShowTheFirstRunWithTheExpectedBug) {
+TEST(RunFiles, ShowTheFirstRunWithTheExpectedBug) {
     const std::string text =
         testing::read_project_file("scenarios/library/bugs/fig8_commit_old_term.scenario");
     const std::string scenario = on_disk(text.c_str());
@@ -80,7 +80,7 @@ TEST(campaign::RunFiles, ShowTheFirstRunWithTheExpectedBug) {
     EXPECT_TRUE(as_text(written.value()).contains(command));
 }
 
-TEST(campaign::RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
+TEST(RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
     const std::string text = testing::read_project_file("scenarios/library/bugs/no_dedup.scenario");
     const std::string mutant = on_disk(text.c_str(), "mutant.scenario");
     const std::string scenario = on_disk(wrong_guess);
@@ -95,7 +95,7 @@ TEST(campaign::RunFiles, ShowAnUnexpectedFailureRatherThanAnExpectedBug) {
         << result.err;
 }
 
-TEST(campaign::RunFiles, AreNamedIfTheyAreNotWritten) {
+TEST(RunFiles, AreNamedIfTheyAreNotWritten) {
     const std::string scenario = on_disk("nodes 1\nawait leader within 5s\n");
     const std::string trace = temporary_file("trace");
     const std::string page = temporary_file("html");

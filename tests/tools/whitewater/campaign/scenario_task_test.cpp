@@ -70,7 +70,7 @@ void crash_in_seed_2(std::uint64_t step) {
     if (activity().seed == 2 && step == 5) std::raise(SIGSEGV);
 }
 
-TEST(campaign::ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
+TEST(ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const auto in_workers = results(scenarios, {}, 2);
     ASSERT_EQ(in_workers.size(), 64U);
@@ -86,7 +86,7 @@ TEST(campaign::ScenarioTask, GivesTheSameResultsAsRunsInThisProcess) {
     }
 }
 
-TEST(campaign::ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
+TEST(ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     for (const unsigned jobs : {1U, 2U, 5U}) {
         const auto all = results(scenarios, with(crash_in_seed_2), jobs);
@@ -105,7 +105,7 @@ TEST(campaign::ScenarioTask, ReportsACrashWithItsSeedTimeAndServer) {
     }
 }
 
-TEST(campaign::ScenarioTask, RecordsACrashingRunUpToTheCrash) {
+TEST(ScenarioTask, RecordsACrashingRunUpToTheCrash) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const workers::Assignment second{0, 2, nullptr};
     const RunResult crashed =
@@ -118,7 +118,7 @@ TEST(campaign::ScenarioTask, RecordsACrashingRunUpToTheCrash) {
     EXPECT_EQ(trace.value().findings.at(0).id, crashed.findings.at(0).id);
 }
 
-TEST(campaign::ScenarioTask, ReportsAnExceptionAsAnInternalError) {
+TEST(ScenarioTask, ReportsAnExceptionAsAnInternalError) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const auto options = with([](std::uint64_t) { throw std::runtime_error("no such vote"); });
     const RunResult result = campaign::run_alone(scenarios, {options}, {0, 1, nullptr}).result;

@@ -27,7 +27,7 @@ Shrunk shrunk_within(campaign::WorkLimits limits,
         .value_or(Shrunk());
 }
 
-TEST(campaign::WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
+TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     const Shrunk whole = shrunk_within({});
     EXPECT_EQ(whole.cutoff, Cutoff::none);
     campaign::SimulationOptions persistent = with_jobs(3);
@@ -43,7 +43,7 @@ TEST(campaign::WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     }
 }
 
-TEST(campaign::WorkLimits, OfTimeAreNamedInTheReport) {
+TEST(WorkLimits, OfTimeAreNamedInTheReport) {
     const campaign::SimulationOptions options = with_jobs(1);
     campaign::PoolExecutor late(options, [] {}, {.time = std::chrono::seconds(0)});
     EXPECT_TRUE(late.is_interrupted());

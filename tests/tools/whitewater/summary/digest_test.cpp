@@ -36,7 +36,7 @@ campaign::Digest example() {
     return digest;
 }
 
-TEST(campaign::Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
+TEST(Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
     EXPECT_EQ(to_text(example(), campaign::Length::brief, 80), R"(mine 1.0
 
 NEW    lost write (durability.at_election), in 1 run
@@ -54,7 +54,7 @@ FAILED  safety: 2 new
 )");
 }
 
-TEST(campaign::Digest, AlignsTheTextAfterLongLabels) {
+TEST(Digest, AlignsTheTextAfterLongLabels) {
     const auto stall = make_finding(Verdict::liveness, "recovery.no_leader", "nobody was elected");
     const campaign::Digest digest{
         .failures = {{campaign::ListedFailure::Status::unattributed, stall},
@@ -70,7 +70,7 @@ known        no leader: recovery.no_leader
 )" + campaign::verdict_line(digest) + "\n");
 }
 
-TEST(campaign::Digest, GivesManyWordsOfKnownOneLine) {
+TEST(Digest, GivesManyWordsOfKnownOneLine) {
     campaign::Digest digest;
     for (const char* word : {"a", "b", "c", "d", "e", "f"})
         digest.failures.push_back({known, make_finding(Verdict::passed, word, "")});
@@ -78,7 +78,7 @@ TEST(campaign::Digest, GivesManyWordsOfKnownOneLine) {
               "known  6 failures: a, b, c, d, e, f\n\npassed: \n");
 }
 
-TEST(campaign::Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
+TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     campaign::Digest digest = example();
     const std::vector<std::string> parts = {"n2 follower", std::string(99, 'x'),
                                             "https://example.org/1#a"};
@@ -90,7 +90,7 @@ TEST(campaign::Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     }
 }
 
-TEST(campaign::Digest, OnlyNamesItsKnownFailuresInTheMarkdownOfAPass) {
+TEST(Digest, OnlyNamesItsKnownFailuresInTheMarkdownOfAPass) {
     campaign::Digest digest = example();
     digest.verdict = Verdict::passed;
     digest.totals = "1 known";
@@ -106,12 +106,12 @@ mine 1.0
 )");
 }
 
-TEST(campaign::Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
+TEST(Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
     const campaign::Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
     EXPECT_TRUE(to_junit(digest).contains(R"(tests="2" failures="1")"));
 }
 
-TEST(campaign::Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
+TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
     const std::string rude = "\x1b[2J\npassed <img src=x> @all | " + std::string(3'000, '*');
     campaign::Digest digest{.title = rude,
                             .notes = std::vector<std::string>(99, rude),

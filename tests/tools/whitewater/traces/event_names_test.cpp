@@ -56,7 +56,7 @@ void expect_named(const sim::Schema::KindRow& row, std::size_t label) {
     EXPECT_TRUE(row.label.empty() || !word.empty()) << row.name << " " << label;
 }
 
-TEST(analysis::EventNames, EveryKindIsInTheSchema) {
+TEST(EventNames, EveryKindIsInTheSchema) {
     const sim::Schema schema = kv::trace_schema();
     const sim::Names names(schema);
     for (std::size_t kind = 1; kind < count_up_to(kv::TraceKind::forced); ++kind) {
@@ -66,7 +66,7 @@ TEST(analysis::EventNames, EveryKindIsInTheSchema) {
     }
 }
 
-TEST(analysis::EventNames, EveryKindAndLabelKeepsItsNameInATrace) {
+TEST(EventNames, EveryKindAndLabelKeepsItsNameInATrace) {
     for (const sim::Schema::KindRow& row : kv::trace_schema().kinds)
         for (std::size_t label = 0; label < label_counts.at(row.label); ++label)
             expect_named(row, label);

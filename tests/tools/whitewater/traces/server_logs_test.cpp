@@ -52,13 +52,13 @@ std::string broken(const std::vector<std::string>& texts) {
     return names;
 }
 
-TEST(importers::ServerLogs, FindTwoLeadersOfOneTerm) {
+TEST(ServerLogs, FindTwoLeadersOfOneTerm) {
     EXPECT_EQ(broken({line(1, "leader", 1), line(2, "leader", 1)}), "election_safety ");
     EXPECT_EQ(broken({line(1, "leader", 1), line(2, "leader", 2)}), "");
     EXPECT_EQ(broken({line(1, "leader", 1) + line(1, "leader", 1)}), "");
 }
 
-TEST(importers::ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
+TEST(ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
     const std::string leader = line(1, "leader", 2) + append(1, 2, 1, 2);
     EXPECT_EQ(broken({leader + at(1, "truncate", 2, 1)}), "leader_append_only ");
     EXPECT_EQ(broken({leader + append(1, 2, 1, 1)}), "leader_append_only ");
@@ -67,7 +67,7 @@ TEST(importers::ServerLogs, FindALeaderThatRemovesItsOwnEntries) {
     EXPECT_EQ(broken({leader + at(1, "truncate", 2, 2)}), "");  // nothing is there
 }
 
-TEST(importers::ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
+TEST(ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
     EXPECT_EQ(broken({append(1, 1, 1, 1, "x"), append(2, 1, 1, 1, "y")}), "log_matching ");
     EXPECT_EQ(broken({append(1, 1, 1, 1, "x"), append(2, 1, 1, 1)}), "");
     const std::string first = append(1, 3, 1, 1) + append(1, 3, 2, 3);
@@ -77,7 +77,7 @@ TEST(importers::ServerLogs, FindOneEntryWithDifferentDataOrPredecessors) {
 
 // The leader of term 2 lacks what was committed in term 1. If it was committed in term 3, that is
 // fine: the events of n1 and n2 may have happened in any order.
-TEST(importers::ServerLogs, FindALeaderWithoutACommittedEntry) {
+TEST(ServerLogs, FindALeaderWithoutACommittedEntry) {
     const std::string committed = append(1, 1, 1, 1) + at(1, "commit", 1, 1);
     const std::string leader = line(2, "leader", 2) + append(2, 2, 1, 2);
     EXPECT_EQ(broken({committed, leader}), "leader_completeness ");
@@ -86,7 +86,7 @@ TEST(importers::ServerLogs, FindALeaderWithoutACommittedEntry) {
     EXPECT_EQ(broken({committed, line(2, "leader", 2) + append(2, 2, 2, 2)}), "");
 }
 
-TEST(importers::ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
+TEST(ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
     const std::string committed = append(1, 1, 1, 1) + at(1, "commit", 1, 1);
     const std::string leads = line(2, "leader", 3) + line(2, "follower", 4);
     const std::string right = append(2, 4, 1, 1);
@@ -96,7 +96,7 @@ TEST(importers::ServerLogs, JudgeALeaderByTheLogThatItHadThen) {
         "");
 }
 
-TEST(importers::ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
+TEST(ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
     const std::string one = append(1, 2, 1, 1) + at(1, "commit", 2, 1);
     EXPECT_EQ(broken({one, append(2, 2, 1, 2) + at(2, "commit", 2, 1)}), "state_machine_safety ");
     EXPECT_EQ(broken({one, at(2, "apply", 2, 1, ",\"entry_term\":2")}), "state_machine_safety ");
@@ -106,7 +106,7 @@ TEST(importers::ServerLogs, FindServersThatCommitOrApplyDifferentEntries) {
     EXPECT_EQ(broken({applied, at(2, "apply", 2, 1, ",\"data\":1,\"state\":5")}), "");
 }
 
-TEST(importers::ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
+TEST(ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
     const std::string log = append(1, 1, 1, 1) + append(1, 1, 2, 1) + append(1, 1, 3, 1);
     EXPECT_EQ(broken({log + at(1, "commit", 1, 1) + line(1, "leader", 2) + at(1, "commit", 2, 2)}),
               "commits_own_term_only ");
@@ -116,7 +116,7 @@ TEST(importers::ServerLogs, FindALeaderThatCommitsAnEntryOfAnotherTerm) {
               "");
 }
 
-TEST(importers::ServerLogs, FindAServerThatContradictsItself) {
+TEST(ServerLogs, FindAServerThatContradictsItself) {
     const std::string committed = append(1, 1, 1, 1) + append(1, 1, 2, 1) + at(1, "commit", 1, 1);
     EXPECT_EQ(broken({committed + at(1, "truncate", 2, 1)}), "keeps_committed ");
     EXPECT_EQ(broken({committed + at(1, "truncate", 2, 2)}), "");
@@ -127,7 +127,7 @@ TEST(importers::ServerLogs, FindAServerThatContradictsItself) {
 }
 
 // A restart may lose whatever was not on disk.
-TEST(importers::ServerLogs, AcceptWhatARestartMayLose) {
+TEST(ServerLogs, AcceptWhatARestartMayLose) {
     const std::string start = "{\"node\":1,\"event\":\"start\"}\n";
     const std::string before = vote(1, 5, 2) + append(1, 5, 1, 5) + at(1, "commit", 5, 1);
     const std::string after = vote(1, 5, 3) + append(1, 5, 1, 5) + at(1, "commit", 5, 1);
@@ -137,13 +137,13 @@ TEST(importers::ServerLogs, AcceptWhatARestartMayLose) {
               "vote_once_per_term ");
 }
 
-TEST(importers::ServerLogs, AcceptEntriesThatAreLoggedAgain) {
+TEST(ServerLogs, AcceptEntriesThatAreLoggedAgain) {
     const std::string log = append(1, 1, 1, 1) + append(1, 1, 2, 1) + append(1, 1, 3, 1);
     EXPECT_EQ(broken({log + at(1, "commit", 1, 3) + append(1, 1, 2, 1) + append(1, 1, 3, 1)}), "");
 }
 
 // The snapshot replaced entry 2 of term 1 by entry 2 of term 2.
-TEST(importers::ServerLogs, AcceptALogThatASnapshotReplaced) {
+TEST(ServerLogs, AcceptALogThatASnapshotReplaced) {
     const std::string old = append(1, 1, 1, 1) + append(1, 1, 2, 1);
     const std::string other = append(2, 3, 1, 1) + append(2, 3, 2, 2) + append(2, 3, 3, 3);
     EXPECT_EQ(broken({old + at(1, "snapshot", 3, 2) + append(1, 3, 3, 3), other}), "");
@@ -184,7 +184,7 @@ std::vector<std::string> logs_of_run(const std::string& scenario, std::uint64_t 
 }
 
 // The judge sees each server's log, but not how their events interleaved.
-TEST(importers::ServerLogs, OfACorrectRaftShowNoViolation) {
+TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
     const std::string scenario =
         "nodes 5\nclients 2\nnetwork latency 1ms..8ms loss 2% duplicate 2% reorder 5%\n"
         "disk sync 1ms..6ms crash keeps-any\nload c1 c2 put 60% get 40% on 3 keys every 5ms..20ms "
@@ -201,7 +201,7 @@ TEST(importers::ServerLogs, OfACorrectRaftShowNoViolation) {
     EXPECT_EQ(std::ranges::count(comparisons, 0U), 28);
 }
 
-TEST(importers::ServerLogs, OfABrokenRaftShowWhatIsWrong) {
+TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     const auto broken_by = [](const std::string& bug) {
         return broken(logs_of_run(
             testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario"), 1));
@@ -211,7 +211,7 @@ TEST(importers::ServerLogs, OfABrokenRaftShowWhatIsWrong) {
     EXPECT_TRUE(broken_by("single_node_commit_before_persist").contains("leader_completeness "));
 }
 
-TEST(importers::ServerLogs, ThatLackEventsLeaveChecksOut) {
+TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {
     const analysis::ServerLogVerdict verdict =
         analysis::judge_server_logs(logs_of({line(1, "leader", 1), line(2, "follower", 1)}));
     EXPECT_FALSE(verdict.is_vacuous());

@@ -38,7 +38,7 @@ std::string new_text_of(const ReplacedFiles& files, const WritingCommand& one) {
     return text;
 }
 
-TEST(host::FileWriter, KeepsTheOldFileIfAnyCallFails) {
+TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
     const ReplacedFiles files;
     for (const WritingCommand& one : files.commands()) {
         const std::string new_text = new_text_of(files, one);
@@ -80,7 +80,7 @@ int status_of(const WritingCommand& one, int n, void (*event)(), bool& is_over) 
     return status;
 }
 
-TEST(host::FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
+TEST(FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
     const ReplacedFiles files;
     for (const WritingCommand& one : files.commands()) {
         const std::string new_text = new_text_of(files, one);
@@ -94,7 +94,7 @@ TEST(host::FileWriter, LeavesTheOldOrTheNewFileIfTheProgramIsKilled) {
     }
 }
 
-TEST(host::FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
+TEST(FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
     const ReplacedFiles files;
     const WritingCommand& one = files.commands()[4];
     bool is_over = false;
@@ -107,7 +107,7 @@ TEST(host::FileWriter, RemovesItsTemporaryFileBeforeASignalEndsTheProgram) {
     }
 }
 
-TEST(host::FileWriter, KeepsPermissionsAndLinks) {
+TEST(FileWriter, KeepsPermissionsAndLinks) {
     const std::string file = file_of("file", "old");
     const std::string link = temporary_file("link");
     fs::remove(link);
@@ -125,7 +125,7 @@ TEST(host::FileWriter, KeepsPermissionsAndLinks) {
     EXPECT_EQ(testing::read_file(file), "again");
 }
 
-TEST(host::FileWriter, WritesDirectlyToDevicesAndStandardOutput) {
+TEST(FileWriter, WritesDirectlyToDevicesAndStandardOutput) {
     host::FileWriter full("/dev/full");
     full.write("text");
     EXPECT_EQ(full.commit(), "cannot write /dev/full: No space left on device");
