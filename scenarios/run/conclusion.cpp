@@ -120,7 +120,7 @@ void RunLoop::check_vacuity() {
 }
 
 void RunLoop::add_warnings(const std::vector<std::string>& warnings) {
-    result_.warnings.append_range(warnings);
+    for (const std::string& text : warnings) result_.warnings.push_back({text});
 }
 
 void RunLoop::add_history() {

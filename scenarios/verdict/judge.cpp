@@ -170,7 +170,8 @@ void Judge::admit(Finding finding, RunResult& result) const {
         case lawful:
             return;
         case warning:
-            return result.warnings.push_back(fmt::format("{}: {}", row->reason, finding.sentence));
+            return result.warnings.push_back(
+                {fmt::format("{}: {}", row->reason, finding.sentence)});
         case exempt:
             return name_in_exemption(finding, *row, result.exemptions);
         case not_applicable:

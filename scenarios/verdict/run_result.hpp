@@ -14,6 +14,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
+#include "scenarios/verdict/run_warning.hpp"
 
 namespace whitewater::scenarios {
 
@@ -53,9 +54,9 @@ struct RunResult {
     std::uint64_t seed = 0;
     std::string raft;  // as in RunOptions
     Verdict verdict = Verdict::passed;
-    std::vector<Finding> findings;      // most important first; the first one sets the verdict
-    std::vector<std::string> warnings;  // these don't affect the verdict
-    std::set<std::string> known;        // the words of RunOptions::known that excused something
+    std::vector<Finding> findings;  // most important first; the first one sets the verdict
+    std::vector<RunWarning> warnings;
+    std::set<std::string> known;  // the words of RunOptions::known that excused something
     std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
     std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
@@ -82,16 +83,6 @@ bool was_ended_by_known(const RunResult& result);
 
 // Returns whether Ctrl-C ended the run early. It may have failed before.
 bool was_interrupted(const RunResult& result);
-
-// The prefix of an adapter's warnings. A summary shows such a warning if any run has it, but a
-// warning about a scenario only if all runs have it.
-inline constexpr const char* adapter_warning_prefix = "the adapter says: ";
-
-// Returns the remedy of an adapter's warning, which follows its last semicolon, or "". A summary
-// has one warning for each remedy, because the rest may name another file in each run.
-inline std::string remedy_in(const std::string& warning) {
-    return warning.substr(std::min(warning.rfind(';'), warning.size()));
-}
 
 // The result of one run of a scenario with `must violate P or Q`. If P is a property, broken rules
 // don't count. If P is a rule, broken properties don't count. P can also be `liveness`, or the ID

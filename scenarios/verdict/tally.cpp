@@ -49,24 +49,6 @@ void add_figures(const RunResult& result, Tally& tally) {
     }
 }
 
-// Merges the warnings of one run into those that a search keeps. A warning of the adapter is kept
-// if any run has it, once for each remedy. Any other warning is kept only if every run has it.
-void merge_warnings(const std::vector<std::string>& of_run, std::vector<std::string>& kept) {
-    const auto is_of_adapter = [](const std::string& warning) {
-        return warning.starts_with(adapter_warning_prefix);
-    };
-    std::erase_if(kept, [&](const std::string& warning) {
-        return !is_of_adapter(warning) && !std::ranges::contains(of_run, warning);
-    });
-    for (const std::string& warning : of_run) {
-        const auto has_same_remedy = [&](const std::string& earlier) {
-            return is_of_adapter(earlier) && remedy_in(earlier) == remedy_in(warning);
-        };
-        if (is_of_adapter(warning) && std::ranges::none_of(kept, has_same_remedy))
-            kept.push_back(warning);
-    }
-}
-
 std::string run_count(std::uint64_t runs) {
     return fmt::format("{} run{}", runs, runs == 1 ? "" : "s");
 }

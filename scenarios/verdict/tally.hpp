@@ -44,8 +44,8 @@ struct Tally {
     std::uint64_t passed = 0;        // runs that passed and were not vacuous
     std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
     std::map<std::string, Group<Exemption>> exemptions;
-    std::vector<std::string> warnings;  // those that every run had, and an adapter's from any run
-    Group<Finding> worst;               // the failure that outranks the others
+    std::vector<RunWarning> warnings;  // those that every run had, and an adapter's from any run
+    Group<Finding> worst;              // the failure that outranks the others
     std::map<std::string, Group<Finding>> advice;
     // The findings and parts of runs that didn't count because of a known finding. The keys are the
     // ID of the note about that finding, and then their own ID.

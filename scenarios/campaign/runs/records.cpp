@@ -260,7 +260,7 @@ std::string to_json(const RunRecord& record) {
     write_run_coverage(result, json);
     if (record.has_feature_sample) json["watched"] = true;
     if (!record.faults.empty()) json["faults"] = record.faults;
-    if (!result.warnings.empty()) json["warnings"] = result.warnings;
+    if (!result.warnings.empty()) json["warnings"] = texts_of(result.warnings);
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
     write_counts(record.counts, json);
     if (record.situations) json["situations"] = *record.situations;
@@ -298,7 +298,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         read_run_coverage(json, result);
         record.has_feature_sample = json.value("watched", false);
         record.faults = json.value("faults", std::vector<std::string>());
-        result.warnings = json.value("warnings", std::vector<std::string>());
+        for (const std::string& text : json.value("warnings", std::vector<std::string>()))
+            result.warnings.push_back(scenarios::stored_warning(text));
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);
         if (json.contains("situations")) json["situations"].get_to(record.situations.emplace());
         record.ended_search_early = json.value("conclusive", false);

@@ -36,6 +36,10 @@ inline auto fields_of(scenarios::Exemption& exemption) {
                     exemption.under);
 }
 
+inline auto fields_of(scenarios::RunWarning& warning) {
+    return std::tie(warning.text, warning.is_from_adapter, warning.remedy);
+}
+
 inline auto fields_of(scenarios::RunFigures& figures) {
     return std::tie(figures.ended, figures.steps, figures.records, figures.elections,
                     figures.committed, figures.operations, figures.answered, figures.recovery,

@@ -243,7 +243,7 @@ CampaignPage Summary::page(const Digest& digest, Stage stage) const {
         return page;
     }
     for (const UntriedFeature& feature : digest.untried) page.facts.push_back(feature.sentence);
-    page.facts.append_range(warnings());
+    page.facts.append_range(texts_of(warnings()));
     page.facts.append_range(lines_for_inapplicable_runs());
     const scenarios::Verdict worst = digest.verdict;
     page.state = failed;

@@ -127,7 +127,7 @@ class Summary {
     bool is_meant_to_try(const std::string& feature) const;
     // Returns what the runs should have tried, but never did.
     std::vector<UntriedFeature> untried() const;
-    std::vector<std::string> warnings() const;
+    std::vector<scenarios::RunWarning> warnings() const;
     std::vector<std::string> lines_for_inapplicable_runs() const;
     std::string details_of_search() const;
     std::string details() const;

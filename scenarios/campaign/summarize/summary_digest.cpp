@@ -277,11 +277,8 @@ void Summary::add_notes(Digest& digest) const {
     }
     digest.notes.append_range(lines_for_inapplicable_runs());
     std::vector<std::string> scenario_warnings;  // of several, only their number is shown
-    for (const std::string& warning : warnings()) {
-        // A warning about a scenario starts with the scenario's name instead.
-        const bool is_about_adapter = warning.starts_with("warning: ");
-        (is_about_adapter ? digest.notes : scenario_warnings).push_back(warning);
-    }
+    for (const scenarios::RunWarning& warning : warnings())
+        (warning.is_from_adapter ? digest.notes : scenario_warnings).push_back(warning.text);
     if (scenario_warnings.size() == 1) digest.notes.push_back(scenario_warnings.front());
     if (scenario_warnings.size() > 1)
         digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
@@ -319,7 +316,7 @@ Digest Summary::digest(Stage stage) const {
 
 Digest Summary::without_printed(Digest digest) const {
     digest.title.clear();
-    for (const std::string& printed : warnings()) std::erase(digest.notes, printed);
+    for (const std::string& printed : texts_of(warnings())) std::erase(digest.notes, printed);
     for (const std::string& printed : lines_for_inapplicable_runs())
         std::erase(digest.notes, printed);
     const auto is_printed = [](const ListedFailure& failure) {

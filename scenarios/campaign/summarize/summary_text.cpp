@@ -66,16 +66,16 @@ std::string Summary::run_name(const RunId& run) const {
 
 // Returns a line for each warning that all runs of a scenario had. A warning about the adapter
 // concerns all scenarios, so it comes only once for each remedy.
-std::vector<std::string> Summary::warnings() const {
-    std::vector<std::string> lines;
+std::vector<scenarios::RunWarning> Summary::warnings() const {
+    std::vector<scenarios::RunWarning> lines;
     std::set<std::string> remedies;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
-        for (const std::string& warning : tallies_[i].warnings)
-            if (!warning.starts_with(scenarios::adapter_warning_prefix))
-                lines.push_back(
-                    fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
-            else if (remedies.insert(scenarios::remedy_in(warning)).second)
-                lines.push_back("warning: " + warning);
+        for (const scenarios::RunWarning& warning : tallies_[i].warnings)
+            if (!warning.is_from_adapter)
+                lines.push_back({fmt::format("{}: warning, in every run: {}",
+                                             plan_.scenarios[i].name, warning.text)});
+            else if (remedies.insert(warning.remedy).second)
+                lines.push_back({.text = "warning: " + warning.text, .is_from_adapter = true});
     return lines;
 }
 
@@ -98,7 +98,7 @@ std::string Summary::details() const {
     const scenarios::RunResult together = judge_whole_campaign();
     std::string text = is_search() ? details_of_search() : "";
     text += features_line(plan_.declared, features_);
-    for (const std::string& warning : warnings()) text += printable(warning) + "\n";
+    for (const std::string& warning : texts_of(warnings())) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
     for (const scenarios::Exemption& exemption : together.exemptions)
         text += printable(fmt::format("exempt across all runs: {}: {}, because {}", exemption.id,

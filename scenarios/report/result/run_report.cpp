@@ -184,8 +184,8 @@ std::string details(const RunResult& result, Wording wording) {
     if (is_complete)
         text +=
             fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
-    for (const std::string& warning : result.warnings)
-        text += fmt::format("  warning: {}\n", printable(warning));
+    for (const RunWarning& warning : result.warnings)
+        text += fmt::format("  warning: {}\n", printable(warning.text));
     return text;
 }
 
@@ -229,7 +229,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["findings"] = findings_json(result.findings);
     line["advice"] = findings_json(result.advice);
     line["known"] = excused_json(result.excused);
-    line["warnings"] = result.warnings;
+    line["warnings"] = texts_of(result.warnings);
     line["exemptions"] = exemptions_json(result.exemptions);
     // These two repeat parts of the exemptions. They stay, because scripts may read any field.
     line["not_checked"] = skipped_json(result.skipped);

@@ -217,7 +217,7 @@ void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
     for (const raft::Notice& notice : cluster.notices()) {
         if (notice.kind == raft::Notice::Kind::warning)
-            result.warnings.push_back(adapter_warning_prefix + notice.text);
+            result.warnings.push_back(adapter_warning(notice.text));
         else
             result.exemptions.push_back(exemption_for_notice(notice));
     }

@@ -110,7 +110,7 @@ TEST(FileDamage, ALossNamesWhatHappenedWhileTheStoreOpened) {
 TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
     const auto complaint = [](const std::string& steps) {
         const RunResult result = ToyStore::run(steps, careless);
-        return result.findings.empty() ? result.warnings.at(0) : result.findings[0].sentence;
+        return result.findings.empty() ? result.warnings.at(0).text : result.findings[0].sentence;
     };
     EXPECT_TRUE(complaint(restart_after("disk n1 loses file \"*.wal\""))
                     .ends_with("n1 had no such file; its files are 'log'"));

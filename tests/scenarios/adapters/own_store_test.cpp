@@ -282,7 +282,7 @@ TEST(OwnStore, HasOneRealFolderAtATimeAndNoneAfterTheRun) {
     const RunResult result = ToyStore::run(toy_power_loss, {start, &ToyStore::append});
     ASSERT_EQ(folders.size(), 2U);
     EXPECT_FALSE(exists(folders.back()));
-    EXPECT_EQ(result.warnings, std::vector<std::string>{"the adapter says: careful"});
+    EXPECT_EQ(texts_of(result.warnings), std::vector<std::string>{"the adapter says: careful"});
 }
 
 TEST(EndOfAProcess, KeepsAllWritesOfOurOwnRaft) {

@@ -163,7 +163,8 @@ TEST(Rot, MayFindNothingOnTheDiskOfAnotherRaft) {
     const RunResult result = run_as(declaring(0), scenario);
     EXPECT_EQ(result.verdict, Verdict::passed);
     ASSERT_EQ(result.warnings.size(), 1U);
-    EXPECT_TRUE(result.warnings[0].starts_with("line 1: 'disk n1 rots log' never took effect"));
+    EXPECT_TRUE(
+        result.warnings[0].text.starts_with("line 1: 'disk n1 rots log' never took effect"));
 }
 
 TEST(AFaultThatTheRaftCannotMeet, IsNoObstacleIfItMayDoNothing) {

@@ -139,8 +139,9 @@ TEST(IdleFault, IsAWarningWithItsLineAndIsNotListed) {
         const RunResult result = play(settled + fault + "\nwait 1s\n");
         EXPECT_EQ(result.verdict, Verdict::passed) << fault << complaint(result);
         ASSERT_EQ(result.warnings.size(), 1U) << fault;
-        EXPECT_TRUE(result.warnings[0].starts_with("line 5: '" + fault + "' never took effect: "))
-            << result.warnings[0];
+        EXPECT_TRUE(
+            result.warnings[0].text.starts_with("line 5: '" + fault + "' never took effect: "))
+            << result.warnings[0].text;
         EXPECT_TRUE(result.figures.faults.empty()) << fault;
     }
 }
@@ -177,7 +178,7 @@ TEST(IdleFault, OfChaosIsAWarningOnceItWasInjected) {
         play(settled + "chaos for 1s\n    drop any from n2 to n3 every 10ms for 5ms\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     ASSERT_EQ(result.warnings.size(), 1U);
-    EXPECT_TRUE(result.warnings[0].starts_with("line 6: the chaos clause 'drop any"));
+    EXPECT_TRUE(result.warnings[0].text.starts_with("line 6: the chaos clause 'drop any"));
 }
 
 TEST(Vacuity, ARunWithoutEventsIsEmpty) {

@@ -178,7 +178,7 @@ TEST(Run, WarnsOfAHealOrReleaseWithoutEffect) {
     const auto warnings = [](const std::string& steps) {
         const RunResult result = play("nodes 3\nawait leader within 2s\nat 3s\n" + steps);
         EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-        return result.warnings;
+        return texts_of(result.warnings);
     };
     EXPECT_EQ(warnings("partition n1 | rest\nwait 1s\nheal n2\nheal\n"
                        "slow all -> n2 by 1ms\nwait 1s\nheal n2\n"),
@@ -244,8 +244,8 @@ TEST(Run, WarnsOfAnUnobservedViolationAndFailsIfStrict) {
     const RunResult result = play(text, knowing);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
     ASSERT_EQ(result.warnings.size(), 1u);
-    EXPECT_TRUE(result.warnings[0].contains("no client noticed: c1's get of x"))
-        << result.warnings[0];
+    EXPECT_TRUE(result.warnings[0].text.contains("no client noticed: c1's get of x"))
+        << result.warnings[0].text;
     RunOptions options;
     options.strict = true;
     const RunResult strict = play(text, options);

@@ -332,9 +332,8 @@ class Runner final : campaign::RunSource {
         } else if (tally().failed == 0) {
             print_passed_run(last);
         } else {
-            for (const std::string& warning : last.warnings)
-                if (warning.starts_with(scenarios::adapter_warning_prefix))
-                    print_out("warning: {}\n", printable(warning));
+            for (const scenarios::RunWarning& warning : last.warnings)
+                if (warning.is_from_adapter) print_out("warning: {}\n", printable(warning.text));
         }
     }
 
@@ -352,11 +351,11 @@ class Runner final : campaign::RunSource {
                   plan_.raft_title.empty() ? "" : "  ", plan_.raft_title, tally().passed,
                   tally().failed, campaign::ended_by_known_text(tally()));
         // The tally keeps each warning of an adapter, but any other only if all runs have it.
-        for (const std::string& warning : tally().warnings)
-            if (warning.starts_with(scenarios::adapter_warning_prefix))
-                print_out("  warning: {}\n", printable(warning));
+        for (const scenarios::RunWarning& warning : tally().warnings)
+            if (warning.is_from_adapter)
+                print_out("  warning: {}\n", printable(warning.text));
             else
-                print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
+                print_out("  warning, in all {} runs: {}\n", tally().runs, warning.text);
     }
 
     void print_passed_run(const RunResult& result) {
@@ -364,8 +363,8 @@ class Runner final : campaign::RunSource {
         if (prints_details())
             print_wrapped(details(to_print(result), files_.wording()));
         else if (!options_.quiet)
-            for (const std::string& warning : result.warnings)
-                print_out("  warning: {}\n", printable(warning));
+            for (const scenarios::RunWarning& warning : result.warnings)
+                print_out("  warning: {}\n", printable(warning.text));
         files_.explain({result.seed, current_});
     }
 

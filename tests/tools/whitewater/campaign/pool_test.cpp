@@ -26,8 +26,9 @@ Bytes bytes_of(const std::string& text) {
 }
 
 std::string text_of(const workers::Outcome& outcome) {
-    const std::string result = outcome.death.has_value() ? workers::finding_for(*outcome.death).name
-                                                         : std::string(as_text(outcome.answer));
+    const std::string result = outcome.death.has_value()
+                                   ? workers::finding_for(*outcome.death).name()
+                                   : std::string(as_text(outcome.answer));
     return std::to_string(outcome.scenario) + ":" + std::to_string(outcome.seed) + "=" + result;
 }
 
