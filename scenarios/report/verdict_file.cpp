@@ -48,14 +48,6 @@ void read_source(const Json& json, SavedVerdict& saved) {
     json.at("needs").get_to(saved.raft_files);
 }
 
-// Returns the saved gravity of a finding. Without one, returns the worst that its check can have.
-raft::Gravity gravity_in(const Json& json, std::string_view id) {
-    if (const Json name = json.value("gravity", Json()); name.is_string())  // it may be null
-        if (const auto saved = raft::gravity_named(name.get<std::string>())) return *saved;
-    const auto check = raft::check_named(id.substr(0, id.find_first_of(".:")));
-    return check ? check_row(*check).gravity : raft::Gravity::harm;
-}
-
 }  // namespace
 
 Json verdict_json(const Scenario& scenario, const RunResult& result, const FailureOrigin& origin,
@@ -84,13 +76,13 @@ Finding finding_in(const Json& json) {
     json.at(json.contains("id") ? "id" : "signature").get_to(finding.id);  // format 1 has no IDs
     json.at("sentence").get_to(finding.sentence);
     finding.aliases = {json.value("name", ""), json.value("signature", finding.id)};
-    finding.kind = finding_kind(finding.id, finding.aliases.name);
     finding.at = Time{json.value("at_us", std::int64_t{0})};
     finding.event = count_in(json.value("event", Json(0U)));
     finding.where.line = json.value("line", 0);
-    finding.gravity = gravity_in(json, finding.id);
     finding.hint = json.value("hint", "");
-    finding.subcase = stored_subcase(finding, json.value("subcase", ""));
+    const Json gravity = json.value("gravity", Json());  // it may be null
+    resolve_stored(finding, gravity.is_string() ? gravity.get<std::string>() : "",
+                   json.value("subcase", ""));
     return finding;
 }
 

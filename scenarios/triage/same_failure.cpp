@@ -37,7 +37,8 @@ bool has_reached_event_limit(const RunResult& run) {
 }
 
 bool is_stall(const std::string& id) {
-    return finding_kind(id).is(Family::recovery) || id == too_many_events;
+    const FindingKind kind = finding_kind(id);
+    return kind.is(Family::recovery) || kind.is(Family::event_limit);
 }
 
 const Finding* match_in(const RunResult& run, const std::string& id) {

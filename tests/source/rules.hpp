@@ -15,6 +15,10 @@ Findings broken_dependencies(const SourceFile& file);
 // std::format.
 Findings banned_words(const SourceFile& file);
 
+// Code above the checkers that compares a finding's ID, name, or sentence with a literal. It must
+// ask the finding's kind instead.
+Findings branches_on_text(const SourceFile& file);
+
 // Returns true if the results of this file must be the same on every machine.
 bool must_be_deterministic(std::string_view path);
 

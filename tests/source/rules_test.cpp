@@ -15,6 +15,17 @@ std::string found(Rule rule, std::string path, std::string text) {
     return to_text(rule({std::move(path), std::move(text)}));
 }
 
+TEST(TextRule, FindsComparisonsOfAFindingWithALiteral) {
+    const auto breaks = [](std::string code) {
+        return !found(branches_on_text, "scenarios/run/run.cpp", std::move(code)).empty();
+    };
+    EXPECT_TRUE(breaks(R"(if (finding.name() == "hang") return;)"));
+    EXPECT_TRUE(breaks(R"(return result.findings.front().id.starts_with("storage.");)"));
+    EXPECT_TRUE(breaks(R"(return trace.finding()->sentence.contains("lost");)"));
+    EXPECT_FALSE(breaks("return finding.id == other.id;"));
+    EXPECT_FALSE(breaks(R"(// finding.id == "hang.program")"));
+}
+
 TEST(DependencyRule, FindsIncludesOfHigherLayers) {
     EXPECT_EQ(
         found(broken_dependencies, "raft/core/log.cpp", "\n#include \"sim/world/world.hpp\"\n"),

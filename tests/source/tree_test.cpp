@@ -35,6 +35,9 @@ TEST(Tree, FollowsTheDependencyRule) {
 TEST(Tree, UsesNoBannedWord) {
     EXPECT_EQ(broken(banned_words), "");
 }
+TEST(Tree, NeverBranchesOnTheTextOfAFinding) {
+    EXPECT_EQ(broken(branches_on_text), "");
+}
 
 }  // namespace
 }  // namespace whitewater::source::tree_test

@@ -1,4 +1,5 @@
-// Finds words that would make a run depend on more than its seed, or that print unsafely.
+// Finds words that would make a run depend on more than its seed, that print unsafely, or that
+// test a finding's text.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -126,7 +127,36 @@ bool is_ordered_by_address(std::string_view code, const Word& word) {
     return first_argument(code, word.at + word.name.size()).ends_with('*');
 }
 
+// Returns true if `code` begins with a test of a finding's text against a literal, such as
+// `.id == "` or `->sentence.contains("`.
+bool tests_text_of_finding(std::string_view code) {
+    const auto skip = [&code](std::initializer_list<std::string_view> choices) {
+        for (const std::string_view choice : choices) {
+            if (!code.starts_with(choice)) continue;
+            code.remove_prefix(choice.size());
+            return true;
+        }
+        return false;
+    };
+    return skip({".front().", "[0].", "().", "()->", ".", "->"}) &&
+           skip({"id", "name()", "name", "sentence"}) &&
+           skip({" == \"", " != \"", ".starts_with(\"", ".ends_with(\"", ".contains(\""});
+}
+
 }  // namespace
+
+Findings branches_on_text(const SourceFile& file) {
+    if (!file.path.starts_with("scenarios/") && !file.path.starts_with("tools/")) return {};
+    constexpr std::array subjects = {"finding", "findings", "violation", "failure", "worst"};
+    Findings findings;
+    const std::string code = code_of(file.text);
+    for (const Word& word : words_of(code))
+        if (std::ranges::contains(subjects, word.name) &&
+            tests_text_of_finding(std::string_view(file.text).substr(word.at + word.name.size())))
+            findings.push_back({file.path, word.line,
+                                "ask the finding's kind (scenarios/verdict/findings/kind.hpp)"});
+    return findings;
+}
 
 bool must_be_deterministic(std::string_view path) {
     for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/language/",

@@ -35,7 +35,7 @@ std::string short_harm_note(const std::string& note) {
     const std::string id = opening.substr(opening.rfind(' ') + 1);
     scenarios::Finding harm = scenarios::make_finding(Verdict::safety, id, note);
     if (harm.kind.is(raft::Check::linearizability)) harm.verdict = Verdict::not_linearizable;
-    harm.subcase = stored_subcase(harm);
+    resolve_stored(harm, name_of(raft::Gravity::harm));
     return fmt::format("{} ({}).", opening, common_name(harm));
 }
 

@@ -207,8 +207,7 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
     }
 }
 
-// Returns the findings that a trace has stored, and skips those with an unknown verdict. Older
-// traces lack the gravity, which then comes from the table of checks.
+// Returns the findings that a trace has stored, and skips those with an unknown verdict.
 std::vector<Finding> findings_of(const sim::Trace& trace) {
     std::vector<Finding> findings;
     for (const sim::TraceFinding& stored : trace.findings) {
@@ -216,7 +215,6 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         if (!verdict) continue;
         Finding& finding =
             findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
-        finding.kind = finding_kind(stored);
         finding.aliases.name = stored.name;
         finding.crash.message = stored.message;
         finding.at = stored.at;
@@ -225,10 +223,7 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         finding.servers = stored.servers;
         finding.events = stored.events;
         finding.operations = stored.operations;
-        finding.subcase = stored_subcase(finding);
-        const std::optional<raft::Check> check = finding.kind.check;
-        finding.gravity = raft::gravity_named(stored.gravity)
-                              .value_or(check ? check_row(*check).gravity : raft::Gravity{});
+        resolve_stored(finding, stored.gravity);
         for (const sim::TraceFinding::Entry entry : stored.entries)
             finding.entries.push_back({{entry.term}, {entry.index}});
     }
@@ -272,10 +267,16 @@ std::string_view name_of(Subcase subcase) {
     return subcase_names.at(static_cast<std::size_t>(subcase));
 }
 
-Subcase stored_subcase(const Finding& finding, std::string_view name) {
+void resolve_stored(Finding& finding, std::string_view gravity, std::string_view subcase) {
+    // In format 1, the ID is a signature, which has the name before its colon.
+    const std::string name = finding.name();
+    finding.kind = finding_kind(finding.id, name.substr(0, name.find(':')));
+    const std::optional<raft::Check> check = finding.kind.check;
+    const raft::Gravity worst = check ? check_row(*check).gravity : raft::Gravity::harm;
+    finding.gravity = raft::gravity_named(gravity).value_or(worst);
+    finding.subcase = subcase_in_sentence(finding);
     for (std::size_t i = 0; i < subcase_names.size(); ++i)
-        if (subcase_names[i] == name) return static_cast<Subcase>(i);
-    return subcase_in_sentence(finding);
+        if (subcase_names[i] == subcase) finding.subcase = static_cast<Subcase>(i);
 }
 
 std::string_view headline_of(raft::Check check, const Finding& violation) {

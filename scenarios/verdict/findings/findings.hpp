@@ -74,9 +74,10 @@ inline constexpr std::array<std::string_view, 8> recovery_ids{
 // Returns the word for the JSON field "subcase".
 std::string_view name_of(Subcase subcase);
 
-// Returns the subcase of a finding that was read from a file. `name` is its field "subcase". Traces
-// and older folders have no such field, so with an empty name, the stored sentence decides.
-Subcase stored_subcase(const Finding& finding, std::string_view name = {});
+// Gives a finding that was read from a file its kind, its gravity, and its subcase. The arguments
+// are the stored fields of those names, which older files lack. Then the gravity is the worst that
+// the check can have, and the subcase follows from the sentence.
+void resolve_stored(Finding& finding, std::string_view gravity, std::string_view subcase = {});
 
 // Returns the headline of this violation of `check`. The check's own may be false of it: if n1 wins
 // term 3 twice, that term doesn't have "two leaders". And some checks speak of a write, but they

@@ -56,7 +56,7 @@ constexpr FamilyRow family_rows[] = {
     {Family::other_limit, "limit interrupted lost recording"},
     {Family::ended_by_known, "known"},
     {Family::not_applicable, "not_applicable"},
-    {Family::vacuity, "vacuity_check unused_feature missing_field", Trait::judged_at_end},
+    {Family::vacuity, "vacuity_check unused_feature missing_field members", Trait::judged_at_end},
     {Family::budget, "budget", Trait::judged_at_end},
     {Family::campaign, "campaign"},
     {Family::kept, "kept"},

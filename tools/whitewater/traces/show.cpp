@@ -194,7 +194,8 @@ class EventPrinter {
         if (trace_.findings.empty() || record.time < options_.from || record.time > options_.to)
             return;
         const sim::TraceFinding& first = trace_.findings.front();
-        if (first.id == scenarios::failed_property && first.event == record.seq)
+        if (scenarios::finding_kind(first).is(scenarios::Variant::failed_property) &&
+            first.event == record.seq)
             below_event("the test fails " + printable(first.sentence), Style::bad);
     }
 

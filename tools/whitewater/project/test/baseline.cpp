@@ -12,7 +12,6 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr std::string_view budget_prefix = "budget.";
 constexpr std::string_view far_over_budget_suffix = " in most cases";
 
 // The rise at which advice counts as worse. With about a hundred kinds of advice, at most one
@@ -61,7 +60,7 @@ void Baseline::add(const campaign::RunRecord& record) {
         const auto [needless, cases] = record.counts[i].cost;
         const bool is_within_budget = needless * 100 <= cases * budget.percent;
         if (is_within_budget) continue;
-        const std::string id = fmt::format("{}{}", budget_prefix, budget.name);
+        const std::string id = fmt::format("budget.{}", budget.name);
         rows.insert(id);
         if (needless * 2 > cases) rows.insert(id + std::string(far_over_budget_suffix));
     }
@@ -77,7 +76,7 @@ void Baseline::add(const campaign::RunRecord& record) {
 scenarios::Rate Baseline::rate_of(const std::string& row) const {
     const auto found = rows_.find(row);
     return {found == rows_.end() ? 0 : found->second,
-            row.starts_with(budget_prefix) ? measured_ : runs_};
+            scenarios::finding_kind(row).is(scenarios::Family::budget) ? measured_ : runs_};
 }
 
 std::map<std::string, std::string> Baseline::worse_than(const Baseline& before) const {
