@@ -45,7 +45,7 @@ struct SavedVerdict : FailureOrigin {
     // Returns true if a step of the scenario failed, and no check of Whitewater.
     bool is_of_step() const { return finding.where.line != 0; }
     // Returns true for a failure of a test's own property, which only that test could find again.
-    bool is_of_property() const { return finding.kind.is(Variant::failed_property); }
+    bool is_of_property() const { return finding.kind.is(Variant::property_failed); }
 };
 
 // Returns the content of verdict.json for a failure in `folder`.

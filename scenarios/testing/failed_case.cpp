@@ -72,7 +72,7 @@ std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     constexpr std::size_t most_bytes_of_values = 1'000;
     const Finding& finding = failed.result.findings.front();
     std::string text;
-    if (finding.kind.is(scenarios::Variant::failed_property))
+    if (finding.kind.is(scenarios::Variant::property_failed))
         text =
             fmt::format("{} {} of simulated time:\n{}", testing::assertion_opening,
                         to_text(finding.at), indented(printable_lines(failed.objection.message)));
@@ -128,7 +128,7 @@ std::string choice_of_case(const SearchEnd& end) {
 }  // namespace
 
 bool is_built_in_check(const Finding& finding) {
-    return !is_of_step(finding) && !finding.kind.is(scenarios::Variant::failed_property);
+    return !is_of_step(finding) && !finding.kind.is(scenarios::Variant::property_failed);
 }
 
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs) {
@@ -147,7 +147,7 @@ std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& ru
     if (!has_failed(result)) return std::nullopt;
 
     Objection objection{Objection::Kind::failure, "", end.last_call.file, end.last_call.line};
-    if (result.findings.front().kind.is(scenarios::Variant::failed_property)) {
+    if (result.findings.front().kind.is(scenarios::Variant::property_failed)) {
         objection.message = end.objection.message;
         if (!end.objection.file.empty()) objection = end.objection;
     }
@@ -171,7 +171,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
         return fmt::format(
             "{}{}{}The run can't be saved as a scenario: {}\n  reproduce it with\n    {}\n",
             opening_of(failed, end), log_in(end),
-            finding.kind.is(scenarios::Variant::failed_property)
+            finding.kind.is(scenarios::Variant::property_failed)
                 ? ""
                 : fmt::format("{}: {}\n", finding.id, printable(cut_to(finding.sentence, 1'000))),
             parsed.errors().front().message, case_command);
@@ -185,7 +185,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
         if (!is_live) return reported.cases.judged(std::move(result), reported.shared);
         // A run with the same fingerprint has shown the body the same things.
         const bool is_same_run = result.fingerprint == failed.result.fingerprint;
-        if (finding.kind.is(scenarios::Variant::failed_property) && is_same_run)
+        if (finding.kind.is(scenarios::Variant::property_failed) && is_same_run)
             fail_by(finding, result);
         return result;
     };

@@ -298,8 +298,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         read_run_coverage(json, result);
         record.has_feature_sample = json.value("watched", false);
         record.faults = json.value("faults", std::vector<std::string>());
-        for (const std::string& text : json.value("warnings", std::vector<std::string>()))
-            result.warnings.push_back(scenarios::stored_warning(text));
+        for (const std::string& warning : json.value("warnings", std::vector<std::string>()))
+            result.warnings.push_back(scenarios::stored_warning(warning));
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);
         if (json.contains("situations")) json["situations"].get_to(record.situations.emplace());
         record.ended_search_early = json.value("conclusive", false);

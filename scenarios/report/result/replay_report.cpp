@@ -25,7 +25,7 @@ void add_check(const Finding& finding, OrderedJson& json) {
     const auto check = finding.kind.check;
     const bool is_violation = check && finding.verdict != Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding) : "";
-    if (finding.kind.is(Variant::failed_property)) json["title"] = "A property of the test failed";
+    if (finding.kind.is(Variant::property_failed)) json["title"] = "A property of the test failed";
     const char* severity = "";
     if (is_violation) severity = is_property(*check) ? "property" : "rule";
     json["severity"] = severity;

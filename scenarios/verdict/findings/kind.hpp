@@ -68,8 +68,8 @@ enum class Variant : std::uint8_t {
     open_request,
     no_success,
     keeps_state,
-    failed_property,
-    undecided_property,
+    property_failed,
+    property_undecided,
     wrong_receiver,
     misused_simulator,
     unnamed_crash,   // its reason and its place have yet to give it an ID of its own

@@ -327,7 +327,7 @@ class Replay {
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         const bool is_another =
             has_failed && !has_saved_failure(result) &&
-            !result.findings.front().kind.is(scenarios::Variant::undecided_property);
+            !result.findings.front().kind.is(scenarios::Variant::property_undecided);
         if (has_failed && is_gone_)
             print_wrapped(printable_lines(fmt::format(
                 "{} is gone; the next failure is {}\n",

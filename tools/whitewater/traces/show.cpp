@@ -194,7 +194,7 @@ class EventPrinter {
         if (trace_.findings.empty() || record.time < options_.from || record.time > options_.to)
             return;
         const sim::TraceFinding& first = trace_.findings.front();
-        if (scenarios::finding_kind(first).is(scenarios::Variant::failed_property) &&
+        if (scenarios::finding_kind(first).is(scenarios::Variant::property_failed) &&
             first.event == record.seq)
             below_event("the test fails " + printable(first.sentence), Style::bad);
     }
