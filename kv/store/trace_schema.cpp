@@ -28,7 +28,6 @@
 // everything.
 #include "kv/store/trace_schema.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -139,21 +138,6 @@ std::vector<std::string> names_up_to(int count) {
 }
 
 }  // namespace
-
-const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& violation) {
-    std::string_view check;
-    for (const sim::Schema::LabelList& list : trace.schema.labels)
-        if (list.name == "check" && violation.label < list.words.size())
-            check = list.words[violation.label];
-    // The finding that sets the verdict is listed first, even if advice came before it.
-    std::vector<const sim::TraceFinding*> found;
-    for (const sim::TraceFinding& finding : trace.findings)
-        if (finding.name == check) found.push_back(&finding);
-    std::ranges::stable_sort(found, {}, [](const auto* finding) {
-        return std::pair(finding->event, finding->gravity != "advice");
-    });
-    return violation.a >= 1 && violation.a <= found.size() ? found[violation.a - 1] : nullptr;
-}
 
 sim::Schema trace_schema() {
     sim::Schema schema = sim::simulator_schema();

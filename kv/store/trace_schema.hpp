@@ -37,7 +37,7 @@ enum class TraceKind : std::uint8_t {
     read_served,     // node, op, a = index applied
     step,            // label = StepKind, a = its line, text = the scenario's step
     converged,       // all running servers have the same log and state
-    violation,   // label = its check, a = its number among those of that check; see finding_at()
+    violation,       // label = its check, a = its number among those of that check
     proposed,    // a leader, op, term, a = index of the entry that it appended for the operation
     unreported,  // an observation, too: node, label = raft::Evidence
     // In these three, term and a are those of the snapshot's last entry. The details of the first
@@ -237,9 +237,6 @@ enum class Field : std::uint8_t {
     state,     // hash of the store
     deadline,  // when it starts an election if it hears nothing, in us; 0: never, or unknown
 };
-
-// Returns the finding that a `violation` event reports, or null if the trace lacks it.
-const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& violation);
 
 // Returns the simulator's schema, extended by the kinds, labels and fields above.
 sim::Schema trace_schema();

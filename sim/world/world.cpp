@@ -153,12 +153,6 @@ std::uint64_t World::fired(std::uint64_t ordinal) const {
     return state_->fired[ordinal - 1] + state_->network.matched(ordinal).value_or(0);
 }
 
-std::string World::fault_in_force(std::uint64_t ordinal) const {
-    const auto at = state_->active_faults.find(ordinal);
-    if (at == state_->active_faults.end()) return {};
-    return to_text(at->second.fault, state_->settings.message_kinds);
-}
-
 void World::heal_everything() {
     state_->heal_everything();
 }

@@ -161,8 +161,6 @@ class World {
     // writes and syncs for a disk that fails or is full or slow, the number of machines for other
     // machine faults, and 1 for the rest. A crash with CrashAt counts when it comes.
     std::uint64_t fired(std::uint64_t ordinal) const;
-    // Returns the text of the fault, or "" if it has ended.
-    std::string fault_in_force(std::uint64_t ordinal) const;
     // Returns the faults that haven't ended or whose effects remain, oldest first.
     std::vector<FaultInForce> faults_in_force() const;
 

@@ -124,7 +124,6 @@ std::size_t History::invoke(OperationId id, NodeId client, const RequestView& re
     if (index == operations_.capacity()) operations_.reserve(std::max<std::size_t>(64, index * 8));
     operations_.push_back(operation);
     open_.push_back(true);
-    ++open_count_;
     return index;
 }
 
@@ -141,14 +140,12 @@ void History::complete(OperationId id, const ResponseView& response, Time now) {
     operation.return_position = next_position_++;
     operation.return_time = now;
     open_[index] = false;
-    --open_count_;
 }
 
 void History::abandon(OperationId id, Time now) {
     const std::size_t index = open_index(id);
     operations_[index].return_time = now;
     open_[index] = false;
-    --open_count_;
 }
 
 Time History::quote(std::string_view text) {

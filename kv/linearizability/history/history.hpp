@@ -1,6 +1,7 @@
 // A history: what clients asked the store, when, and what it answered.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <memory>
@@ -205,7 +206,9 @@ class History {
     std::uint32_t index_near(OperationId id, std::size_t guess) const;
 
     // Returns how many operations have neither completed nor been abandoned.
-    std::size_t open_count() const { return open_count_; }
+    std::size_t open_count() const {
+        return static_cast<std::size_t>(std::ranges::count(open_, true));
+    }
 
     // Returns how many operations were answered, without those that were `not_done`. Every
     // linearization contains them all.
@@ -243,7 +246,6 @@ class History {
     std::vector<Recent> recent_ = std::vector<Recent>(recent_count);
     ProbeTable keys_;                       // key -> its number
     std::vector<std::uint32_t> first_use_;  // by key number: index in operations_
-    std::size_t open_count_ = 0;
     std::size_t answered_count_ = 0;
     Position next_position_ = 0;
     bool are_final_ = false;

@@ -113,7 +113,7 @@ void read_violations(Trace& trace) {
         TraceFinding finding = finding_in("safety", trace.text_of(event.seq));
         const std::optional<std::uint64_t> check = position_in(checks, finding.name);
         if (!check) continue;
-        // finding_at() looks a finding up by its check, and its number among those of that check.
+        // The event names its finding by the check, and the number among those of that check.
         event.label = static_cast<std::uint8_t>(*check);
         event.a = ++counts[event.label];
         locate_finding_at(found_at == nullptr ? event : *found_at, finding);

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "tests/scenarios/run/play.hpp"
@@ -143,12 +144,28 @@ TEST(Finding, IsInTheTraceAndInJson) {
         }
 }
 
+// Returns the finding that a `violation` event reports, or null if the trace lacks it.
+const sim::TraceFinding* finding_at(const sim::Trace& trace, const sim::Record& violation) {
+    std::string_view check;
+    for (const sim::Schema::LabelList& list : trace.schema.labels)
+        if (list.name == "check" && violation.label < list.words.size())
+            check = list.words[violation.label];
+    // The finding that sets the verdict is listed first, even if advice came before it.
+    std::vector<const sim::TraceFinding*> found;
+    for (const sim::TraceFinding& finding : trace.findings)
+        if (finding.name == check) found.push_back(&finding);
+    std::ranges::stable_sort(found, {}, [](const auto* finding) {
+        return std::pair(finding->event, finding->gravity != "advice");
+    });
+    return violation.a >= 1 && violation.a <= found.size() ? found[violation.a - 1] : nullptr;
+}
+
 TEST(Finding, FollowsFromEachViolationEvent) {
     const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
     std::set<const sim::TraceFinding*> reached;
     for (const sim::Record& event : bug.trace.records) {
         if (event.kind != static_cast<sim::Kind>(kv::TraceKind::violation)) continue;
-        const sim::TraceFinding* finding = kv::finding_at(bug.trace, event);
+        const sim::TraceFinding* finding = finding_at(bug.trace, event);
         ASSERT_NE(finding, nullptr);
         EXPECT_EQ(bug.trace.text_of(event.seq), finding->name + ": " + finding->sentence);
         EXPECT_TRUE(reached.insert(finding).second);

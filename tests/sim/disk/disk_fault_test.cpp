@@ -57,7 +57,7 @@ TEST_F(DiskFaults, ALaterSyncDoesNotBringBackThePagesOfAFailedOne) {
     EXPECT_EQ(results, (std::vector{SyncResult::durable, SyncResult::failed, SyncResult::durable}));
     EXPECT_EQ(durable(), "aa\0c"s);
     EXPECT_EQ(world.fired(fault), 1U);
-    EXPECT_EQ(world.fault_in_force(fault), "");
+    EXPECT_EQ(harness.records(Kind::fault_off).size(), 1U);
     EXPECT_EQ(harness.records(Kind::sync_failed).size(), 1U);
 }
 
