@@ -56,11 +56,9 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
             observation->role == raft::Role::leader && observation->node != position.leader)
             position.previous = std::exchange(position.leader, observation->node);
     }
-    const auto last_of = [&views](NodeId id) {
-        return raft::EntryId{views[id].term_at(views[id].last), views[id].last};
-    };
     past.culprit = finding.servers.empty() ? position.leader : finding.servers.front();
-    raft::EntryId entry = finding.entries.empty() ? last_of(past.culprit) : finding.entries.front();
+    raft::EntryId entry =
+        finding.entries.empty() ? views[past.culprit].last_entry() : finding.entries.front();
     // If the entry's term is unknown, assume that the leader's entry at that index is meant.
     if (entry.term == raft::Term{}) entry.term = views[position.leader].term_at(entry.index);
     const NodeSet servers = NodeSet::first(past.scenario.setup.machines());
@@ -68,7 +66,7 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
         position[id].voters = members.used_by(id).new_voters();
         // A log's rank is the number of servers whose logs are less up to date.
         for (const NodeId other : servers)
-            if (last_of(other) < last_of(id)) ++position[id].log;
+            if (views[other].last_entry() < views[id].last_entry()) ++position[id].log;
         if (views[id].durable >= entry.index && views[id].term_at(entry.index) == entry.term)
             past.holders.insert(id);
         if (views[id].role == raft::Role::leader) past.leaders.insert(id);

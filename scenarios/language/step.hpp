@@ -202,6 +202,13 @@ struct Step {
     friend bool operator==(const Step&, const Step&) = default;
 };
 
+// Returns the action's fault if it is a `Fault`, such as OnMachines, and otherwise null.
+template <class Fault>
+auto* fault_in(auto& action) {
+    auto* step = std::get_if<FaultStep>(&action);
+    return step != nullptr ? std::get_if<Fault>(&step->fault) : nullptr;
+}
+
 // Returns the condition of an `await`, `expect`, `always`, or `never`, or null.
 inline const Condition* condition_of(const Step& step) {
     if (const auto* await = std::get_if<Await>(&step.action)) return &await->condition;

@@ -128,8 +128,7 @@ std::vector<Draft> without_preset_logs_or_wipes(const Draft& draft) {
     Draft crashing = draft;
     bool has_wipe = false;
     for (Draft::TimedStep& step : crashing.steps) {
-        auto* fault = std::get_if<FaultStep>(&step.action);
-        auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        auto* on_machines = fault_in<OnMachines>(step.action);
         if (on_machines == nullptr || !std::holds_alternative<Wipe>(on_machines->fault)) continue;
         on_machines->fault = Crash{};
         has_wipe = true;

@@ -32,9 +32,7 @@ using sim::Seq;
 bool names_pre_votes(const Scenario& scenario) {
     std::set<MessageKind> kinds;
     for (const Step& step : scenario.steps) {
-        if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* rule = std::get_if<OnLinks>(&fault->fault))
-                kinds.insert(rule->message_kind);
+        if (const auto* rule = fault_in<OnLinks>(step.action)) kinds.insert(rule->message_kind);
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             for (const ChaosClause& clause : chaos->clauses)
                 if (const auto* rule = std::get_if<ChaosOnLinks>(&clause.action))

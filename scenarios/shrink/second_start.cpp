@@ -21,8 +21,7 @@ constexpr std::uint32_t small_cluster = 3;
 constexpr std::uint64_t most_small_chains = 500;
 
 bool hits_a_share(const Step& step) {
-    const auto* fault = std::get_if<FaultStep>(&step.action);
-    const auto* on_links = fault == nullptr ? nullptr : std::get_if<OnLinks>(&fault->fault);
+    const auto* on_links = fault_in<OnLinks>(step.action);
     const auto* rule = on_links == nullptr ? nullptr : std::get_if<MessageRule>(&on_links->fault);
     return rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100));
 }

@@ -36,9 +36,7 @@ bool is_safe_to_vary(const Scenario& opening) {
     const Setup& setup = opening.setup;
     if (setup.must || setup.mutation || setup.raft.reads == ReadMethod::local) return false;
     return std::ranges::none_of(opening.steps, [&](const Step& step) {
-        const auto* fault = std::get_if<FaultStep>(&step.action);
-        const auto* on_machines =
-            fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        const auto* on_machines = fault_in<OnMachines>(step.action);
         if (on_machines == nullptr) return std::holds_alternative<Chaos>(step.action);
         return is_permanent(on_machines->fault) || row_of(on_machines->fault).verb == "restore" ||
                (setup.raft.reads == ReadMethod::lease &&

@@ -112,7 +112,7 @@ bool claim(Swarm& swarm, Setting setting) {
 }
 
 // An opponent needs a few servers to choose from, and clients that soon give up on a lost leader.
-Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
+Setup setup_for_opponent(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     if (claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
     if (claim(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
@@ -123,6 +123,7 @@ Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
         if (claim(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
     }
     Setup setup = random_setup(draws, swarm);
+    setup.seed = seed;
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
     return setup;
 }
@@ -139,8 +140,7 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
     }
     if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
-    Setup setup = setup_for_opponent(draws, swarm);
-    setup.seed = seed;
+    const Setup setup = setup_for_opponent(draws, swarm, seed);
     if (swarm.fixed.contains(Setting::raft_snapshot_every))
         swarm.missing.insert(Feature::snapshots);
     return {draws["game"], setup, swarm.missing};
@@ -214,9 +214,7 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
         swarm.missing.insert(Feature::snapshots);
     if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
-    Setup setup = setup_for_opponent(draws, swarm);
-    setup.seed = seed;
-    Script script(draws["game"], setup, swarm.missing);
+    Script script(draws["game"], setup_for_opponent(draws, swarm, seed), swarm.missing);
     play_against_stores(script);
     return script;
 }
@@ -237,9 +235,7 @@ Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t s
         base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
         if (claim(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
     }
-    Setup setup = setup_for_opponent(draws, swarm);
-    setup.seed = seed;
-    Script script(draws["game"], setup, swarm.missing);
+    Script script(draws["game"], setup_for_opponent(draws, swarm, seed), swarm.missing);
     play_against_application(script, swarm.operations);
     return script;
 }
@@ -291,9 +287,8 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
     if (is_chaos) return std::nullopt;
     if (!has_own_state(swarm) && draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
-    Setup setup = setup_for_opponent(draws, swarm);
-    setup.seed = seed;
-    Script script(draws["game"], setup, unused_features(draws, swarm));
+    Script script(draws["game"], setup_for_opponent(draws, swarm, seed),
+                  unused_features(draws, swarm));
     play_game(script);
     return with_ending(std::move(script), draws, swarm);
 }

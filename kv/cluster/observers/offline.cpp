@@ -9,7 +9,6 @@
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
-#include "kv/cluster/observers/server_view.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
@@ -19,30 +18,25 @@ namespace whitewater::kv {
 using raft::Observation;
 using raft::ObservationKind;
 
-struct ObservationDecoder::State {
-    const sim::Trace& trace;
-    ServerViews views{};
+namespace {
 
-    // Returns the hash of the log that a server recovers, which the event for its last entry
-    // contains.
-    std::uint64_t recovered_hash(const sim::Record& event) const {
-        for (std::size_t i = event.seq; event.a > 0 && i < trace.records.size(); ++i) {
-            const sim::Record& later = trace.records[i];
-            const bool is_entry = later.kind == static_cast<sim::Kind>(TraceKind::appended) ||
-                                  later.kind == static_cast<sim::Kind>(TraceKind::snapshot_loaded);
-            if (is_entry && later.node == event.node && later.a == event.a) return later.b;
-        }
-        return 0;
+// Returns the hash of the log that a server recovers, which the event for its last entry contains.
+std::uint64_t recovered_hash(const sim::Trace& trace, const sim::Record& event) {
+    for (std::size_t i = event.seq; event.a > 0 && i < trace.records.size(); ++i) {
+        const sim::Record& later = trace.records[i];
+        const bool is_entry =
+            has_kind(later, TraceKind::appended) || has_kind(later, TraceKind::snapshot_loaded);
+        if (is_entry && later.node == event.node && later.a == event.a) return later.b;
     }
-};
+    return 0;
+}
 
-ObservationDecoder::ObservationDecoder(const sim::Trace& trace) : state_(new State{trace}) {}
-ObservationDecoder::~ObservationDecoder() = default;
+}  // namespace
 
 std::optional<Observation> ObservationDecoder::observation(const sim::Record& event) {
     const std::optional<ObservationKind> kind = observation_kind(event.kind);
     if (!kind.has_value() || !is_node(event.node)) return std::nullopt;
-    const ServerView& view = state_->views[event.node];
+    const ServerView& view = views_[event.node];
     Observation said;
     said.node = event.node;
     said.peer = event.peer;
@@ -58,15 +52,15 @@ std::optional<Observation> ObservationDecoder::observation(const sim::Record& ev
     said.hash = event.b;
     if (said.kind == ObservationKind::recovered) {
         said.entry.term = raft::Term{event.b};
-        said.hash = state_->recovered_hash(event);
+        said.hash = recovered_hash(trace_, event);
     }
     said.token = raft::Token{event.b};
     said.role = static_cast<raft::Role>(event.label);
     said.detail = event.label;
     if (said.kind == ObservationKind::configured ||
-        (is_about_snapshot(said.kind) && !state_->trace.details_of(event.seq).is_empty()))
-        said.configuration = configuration_of(state_->trace, event.seq);
-    state_->views.follow(said);
+        (is_about_snapshot(said.kind) && !trace_.details_of(event.seq).is_empty()))
+        said.configuration = configuration_of(trace_, event.seq);
+    views_.follow(said);
     return said;
 }
 

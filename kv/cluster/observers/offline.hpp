@@ -2,10 +2,10 @@
 // finds which violations depend on which.
 #pragma once
 
-#include <memory>
 #include <optional>
 
 #include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/cluster/observers/server_view.hpp"
 #include "kv/linearizability/history/history.hpp"
 #include "raft/invariants/safety/causes.hpp"
 #include "raft/invariants/safety/safety.hpp"
@@ -18,16 +18,15 @@ namespace whitewater::kv {
 class ObservationDecoder {
   public:
     // `trace` must outlive it. REQUIRES: its schema is trace_schema().
-    explicit ObservationDecoder(const sim::Trace& trace);
-    ~ObservationDecoder();
+    explicit ObservationDecoder(const sim::Trace& trace) : trace_(trace) {}
 
     // Returns the observation that the event records; nullopt if it records none.
     // REQUIRES: called for each event of the trace, in order.
     std::optional<raft::Observation> observation(const sim::Record& event);
 
   private:
-    struct State;
-    std::unique_ptr<State> state_;
+    const sim::Trace& trace_;
+    ServerViews views_;
 };
 
 struct OfflineJudgement {

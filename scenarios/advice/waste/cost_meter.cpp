@@ -41,12 +41,12 @@ void Situation::follow(const sim::Record& event, std::string_view) {
     if (event.node == nobody) return follow_faults(event);
     if (is_client(event.node)) return;
     Server& server = servers_[event.node.value];
-    if (is(event, TraceKind::committed)) {
+    if (has_kind(event, TraceKind::committed)) {
         server.committed = event.a;
-    } else if (is(event, TraceKind::role_changed)) {
+    } else if (has_kind(event, TraceKind::role_changed)) {
         server.role = static_cast<raft::Role>(event.label);
         server.role_began = event.time;
-    } else if (is(event, TraceKind::recovered) || is(event, TraceKind::term_changed)) {
+    } else if (has_kind(event, TraceKind::recovered) || has_kind(event, TraceKind::term_changed)) {
         server.term = event.term;
     } else if (event.kind == Kind::send && carries(event, raft::MessageKind::install_snapshot)) {
         note_disturbance(event.time);
@@ -102,15 +102,15 @@ void Elections::follow(const Record& event) {
     } else if (event.kind == Kind::send) {
         if (server.timer.leader == nobody ? is_node(event.peer) : event.peer == server.timer.leader)
             server.timer.awaits_send = false;
-    } else if (is(event, TraceKind::role_changed)) {
+    } else if (has_kind(event, TraceKind::role_changed)) {
         on_role_changed(event, server);
-    } else if (is(event, TraceKind::term_changed)) {
+    } else if (has_kind(event, TraceKind::term_changed)) {
         if (event.cause == server.disruption) ++at_.cost(Waste::disruptions).needless;
         if (server.timer.began < event.time) server.timer.leader = nobody;
-    } else if (is(event, TraceKind::ignored)) {
+    } else if (has_kind(event, TraceKind::ignored)) {
         server.timer = server.timer_before_message;
-    } else if (event.kind == Kind::boot ||
-               (is(event, TraceKind::voted) && event.peer != nobody && event.peer != event.node)) {
+    } else if (event.kind == Kind::boot || (has_kind(event, TraceKind::voted) &&
+                                            event.peer != nobody && event.peer != event.node)) {
         server.timer = {event.time, nobody};
     }
 }
@@ -176,7 +176,7 @@ void Replication::follow(const Record& event) {
     if (event.time != now_) advance_to(event.time);
     if (event.kind == Kind::send) return is_client(event.peer) ? on_answer(event) : on_sent(event);
     if (event.kind == Kind::deliver && is_client(event.peer)) return on_request(event);
-    if (!is(event, TraceKind::proposed)) return follow_disk(event);
+    if (!has_kind(event, TraceKind::proposed)) return follow_disk(event);
     for (Request& request : requests_)
         if (request.op == event.op)
             request = {event.op, now_ + at_.longest_round, Waste::slow_writes};
@@ -198,11 +198,11 @@ void Replication::advance_to(Time now) {
 }
 
 void Replication::follow_disk(const Record& event) {
-    if (is(event, TraceKind::term_changed) || is(event, TraceKind::voted) ||
-        is(event, TraceKind::appended) || is(event, TraceKind::truncated) ||
-        is(event, TraceKind::snapshot_taken) || is(event, TraceKind::snapshot_loaded))
+    if (has_kind(event, TraceKind::term_changed) || has_kind(event, TraceKind::voted) ||
+        has_kind(event, TraceKind::appended) || has_kind(event, TraceKind::truncated) ||
+        has_kind(event, TraceKind::snapshot_taken) || has_kind(event, TraceKind::snapshot_loaded))
         unsaved_.insert(event.node);
-    const bool is_write = is(event, TraceKind::persisting);
+    const bool is_write = has_kind(event, TraceKind::persisting);
     if (!is_write && event.kind != Kind::sync_begun) return;
     Cost& writes = at_.cost(Waste::disk_writes);
     ++writes.all;

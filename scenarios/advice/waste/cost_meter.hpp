@@ -18,9 +18,6 @@ namespace whitewater::scenarios::meters {
 
 // The parts of a CostMeter. Each follows the events of a run and adds to some of its costs.
 
-inline bool is(const sim::Record& event, kv::TraceKind kind) {
-    return event.kind == static_cast<sim::Kind>(kind);
-}
 inline bool carries(const sim::Record& event, raft::MessageKind kind) {
     return event.label == std::to_underlying(kind);
 }
@@ -135,8 +132,8 @@ class CostMeter : public sim::Sink {
     void on_record(const sim::Record& event, std::string_view text) override {
         // The meters assume that all servers vote, and that nobody asks for an election.
         is_over_ = is_over_ || kv::is_request_to_force(event) ||
-                   meters::is(event, kv::TraceKind::members) ||
-                   (meters::is(event, kv::TraceKind::requested) &&
+                   has_kind(event, kv::TraceKind::members) ||
+                   (has_kind(event, kv::TraceKind::requested) &&
                     kv::RequestKind{event.label} < kv::RequestKind::snapshot);
         if (is_over_) return;
         if (event.node != nobody && !is_client(event.node)) {

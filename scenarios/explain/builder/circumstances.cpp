@@ -104,8 +104,7 @@ Seq step_before(const TraceIndex& trace, Seq seq) {
 }
 
 EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
-    const ServerView& view = trace.server(server, seq);
-    return {view.term_at(view.last), view.last};
+    return trace.server(server, seq).last_entry();
 }
 
 Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq) {

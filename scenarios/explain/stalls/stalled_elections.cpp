@@ -23,11 +23,6 @@ EventPattern vote_requests(NodeId server) {
     return sends(server, request_vote).labeled(pre_vote);
 }
 
-// Returns the end of the server's log.
-EntryId end_of_log_in(const ServerView& view) {
-    return {view.term_at(view.last), view.last};
-}
-
 // Returns true if nothing between the two events allowed the candidate to give up its election
 // round.
 bool is_undisturbed(const TraceQueries& run, const Record& begin, Seq end) {
@@ -118,8 +113,8 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
                         const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(replies.with_answer(no)) || !stall.lacks(replies.with_answer(yes))) return;
-    const EntryId offered = end_of_log_in(stall.middle_states[requests.peer]);
-    if (offered < end_of_log_in(stall.final_states[requests.node])) return;
+    const EntryId offered = stall.middle_states[requests.peer].last_entry();
+    if (offered < stall.final_states[requests.node].last_entry()) return;
     // Until its own timeout, a voter may still believe in the last leader.
     const Seq last_append = run.last(gets(requests.node, append_entries));
     const Seq timeout = last_append == 0 ? stall.last_disturbance
@@ -195,7 +190,7 @@ bool can_win(StalledCluster& stall, NodeId server) {
     const raft::Configuration members = stall.members_of(server);
     NodeSet supporters;
     for (const NodeId voter : stall.running)
-        if (end_of_log_in(stall.final_states[voter]) <= end_of_log_in(stall.final_states[server]))
+        if (stall.final_states[voter].last_entry() <= stall.final_states[server].last_entry())
             supporters.insert(voter);
     return members.voters().contains(server) && members.is_met_by(supporters);
 }
@@ -208,7 +203,7 @@ void find_blocking_learner(StalledCluster& stall, NodeId server) {
     const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).with_answer(no);
     if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
     for (const NodeId rival : stall.running)
-        if (end_of_log_in(stall.final_states[server]) < end_of_log_in(stall.final_states[rival]))
+        if (stall.final_states[server].last_entry() < stall.final_states[rival].last_entry())
             return;
     // Take the first refusal since the last disturbance, and since the learner last asked for
     // votes.

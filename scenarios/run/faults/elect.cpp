@@ -32,10 +32,6 @@ class CausedBy {
     sim::Seq before_;
 };
 
-raft::EntryId last_entry(const kv::ServerView& view) {
-    return {view.term_at(view.last), view.last};
-}
-
 // Returns how long an election takes: two rounds of messages, and a write on both sides.
 Duration round_of(const kv::Cluster& cluster, const Setup& setup) {
     return longest_latency(setup) * 4 + with_saves_of(cluster, setup).disk.sync.max * 2 +
@@ -146,9 +142,9 @@ NodeSet Campaign::reachable() const {
 // Returns those whose logs are more up to date than the candidate's, so they don't vote for it.
 NodeSet Campaign::ahead_among(NodeSet voters) const {
     NodeSet ahead;
-    const raft::EntryId own = last_entry(cluster_.view(candidate_));
+    const raft::EntryId own = cluster_.view(candidate_).last_entry();
     for (const NodeId id : voters)
-        if (!raft::is_up_to_date(own, last_entry(cluster_.view(id)))) ahead.insert(id);
+        if (!raft::is_up_to_date(own, cluster_.view(id).last_entry())) ahead.insert(id);
     return ahead;
 }
 
@@ -287,14 +283,14 @@ std::string Campaign::log_ends(NodeSet ahead) const {
     const auto place = [](raft::EntryId last) {
         return fmt::format("at entry {} (term {})", last.index.value, last.term);
     };
-    const raft::EntryId own = last_entry(cluster_.view(candidate_));
+    const raft::EntryId own = cluster_.view(candidate_).last_entry();
     std::string text =
         own.index == raft::Index{} ? "its log is empty" : "its log ends " + place(own);
     while (!ahead.is_empty()) {
-        const raft::EntryId last = last_entry(cluster_.view(ahead.lowest()));
+        const raft::EntryId last = cluster_.view(ahead.lowest()).last_entry();
         std::vector<std::string> owners;
         for (const NodeId id : NodeSet(ahead)) {
-            if (last_entry(cluster_.view(id)) != last) continue;
+            if (cluster_.view(id).last_entry() != last) continue;
             owners.push_back(name_of(id) + "'s");
             ahead.erase(id);
         }

@@ -33,16 +33,12 @@ std::uint64_t highest_term(const kv::Cluster& cluster) {
     return highest.value;
 }
 
-raft::EntryId end_of_log(const kv::ServerView& view) {
-    return {view.term_at(view.last), view.last};
-}
-
 // Returns the running voters with the best log. Only they are sure to get every vote (§3.6.1).
 NodeSet voters_with_best_log(const kv::Cluster& cluster) {
     NodeSet best;
     raft::EntryId end;
     for (const NodeId id : cluster.up() & cluster.configuration().voters()) {
-        const raft::EntryId last = end_of_log(cluster.view(id));
+        const raft::EntryId last = cluster.view(id).last_entry();
         if (last > end) best = {};
         end = std::max(end, last);
         if (last == end) best.insert(id);
@@ -72,7 +68,7 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
 // Returns true if no running voter could get enough votes, and the best log is at a server that
 // doesn't consider itself a voter.
 bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
-    const auto end_at = [&](NodeId id) { return end_of_log(cluster.view(id)); };
+    const auto end_at = [&](NodeId id) { return cluster.view(id).last_entry(); };
     bool non_voter_has_best_log = false;
     for (const NodeId id : cluster.up()) {
         const raft::Configuration& used = cluster.membership().used_by(id);
@@ -303,7 +299,7 @@ bool LivenessPhase::is_over() const {
 // because a leader without a no-op can't (§3.6.2). Such a leader also sends nothing that would
 // replace a follower's further entries from an earlier term, so those may stay.
 NodeSet LivenessPhase::lagging_behind(NodeId leader) const {
-    const raft::EntryId last = end_of_log(cluster_.view(leader));
+    const raft::EntryId last = cluster_.view(leader).last_entry();
     const NodeSet excused = stopped_ | cluster_.departed() | cluster_.world().damaged_machines();
     NodeSet lagging;
     for (const NodeId id : (cluster_.membership().used_by(leader).members() & required_) - excused)
