@@ -49,18 +49,18 @@ bool has_other_cause(const Finding& harm, const RunResult& result) {
 
 // Returns the most convincing damage, such as a lost write, that follows from the broken rule which
 // `word` names. Returns null if there is none.
-// REQUIRES: the run had `word` as known, so that the rule's consequences are in `result.excused`.
+// REQUIRES: the run had `word` as known, so that the rule's consequences are excused.
 const Finding* harm_in(const RunResult& result, const std::string& word) {
     // A server that returns without its disk can harm any Raft.
     if (has_forgetful_start(result)) return nullptr;
-    for (const ExcusedFinding& excused : result.excused)
+    for (const RuledFinding& excused : result.excused())
         if (excused.finding.gravity == raft::Gravity::harm &&
             has_other_cause(excused.finding, result))
             return nullptr;
     // Once a leader lacks a committed entry, all kinds of things break, and a write that is lost
     // three terms later only makes a long story.
     sim::Seq last_event = ~sim::Seq{0};
-    for (const ExcusedFinding& excused : result.excused)
+    for (const RuledFinding& excused : result.excused())
         if (excused.word == word && excused.finding.kind.is(raft::Check::leader_completeness))
             last_event = std::min(last_event, excused.finding.event);
     // Ignore harm that comes after the harm of another bug. It proves nothing about this rule, and
@@ -70,7 +70,7 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
             last_event = std::min(last_event, finding.event);
     const Finding* best = nullptr;
     HarmRank best_rank = HarmRank::no_harm;
-    for (const ExcusedFinding& excused : result.excused) {
+    for (const RuledFinding& excused : result.excused()) {
         if (excused.word != word || excused.finding.event > last_event) continue;
         const HarmRank rank = harm_rank_of(excused.finding);
         if (rank <= best_rank) continue;
@@ -227,13 +227,13 @@ class HarmSearch {
     // of the searched one is closer to real damage, so it goes to the front.
     void note_starting_runs(const Scenario& scenario, const RunResult& result, const Past& past) {
         constexpr std::size_t most_starting_runs = 8;
-        for (const ExcusedFinding& excused : result.excused) {
+        for (const RuledFinding& excused : result.excused()) {
             const Finding& finding = excused.finding;
             if (excused.word != input_.word || finding.at <= past.end ||
                 !may_lead_to_harm(finding.id))
                 continue;
             const bool is_advice = finding.gravity == raft::Gravity::advice;
-            if (excused.is_consequence)
+            if (excused.is_consequence())
                 starting_runs_.push_front({scenario, finding, past.continues_failure});
             else if (starting_runs_.size() < (is_advice ? 1 : most_starting_runs))
                 starting_runs_.push_back({scenario, finding, past.continues_failure});
@@ -268,7 +268,7 @@ class HarmExecutor final : public Executor {
                 filtered.verdict = harm->verdict;
                 // Keep the broken rules and the other consequences, because the shrinker compares
                 // them, too.
-                for (const ExcusedFinding& excused : result.excused)
+                for (const RuledFinding& excused : result.excused())
                     if (excused.word == word_) filtered.findings.push_back(excused.finding);
                 for (const Finding& finding : result.findings)
                     if (finding.gravity == raft::Gravity::hazard)

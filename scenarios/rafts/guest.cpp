@@ -256,7 +256,8 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         if (reason.empty())
             reason = scenarios::fit_to_lab(scenario, scenarios::last_finished_part(raft_));
         if (!reason.empty()) {
-            left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
+            left_out.push_back({id_of(scenarios::ExemptionKind::inapplicable_scenario),
+                                scenario.source.file, reason});
             return true;
         }
         if (drop_mutation(scenario))

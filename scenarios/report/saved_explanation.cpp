@@ -39,7 +39,7 @@ SavedExplanation explanation_in(const FailureFolder& folder) {
     std::vector<Finding> findings = findings_of(*trace);
     // If the process died, the trace's header has only that. But an earlier harm, such as two
     // leaders, has set the verdict.
-    const std::vector<Finding>& violations = judged->findings;
+    const std::vector<Finding>& violations = judged->result.findings;
     const bool has_harm = !violations.empty() && violations.front().verdict == Verdict::safety &&
                           violations.front().gravity == raft::Gravity::harm;
     if (has_harm && findings.size() == 1 && !findings.front().kind.check) findings = violations;

@@ -139,8 +139,9 @@ void CalmCheck::fail(const char* id, const std::string& problem, NodeId server) 
     findings.push_back(found_now(std::move(finding), cluster_.world()));
 }
 
+// Exempts the finding with this ID, which doesn't count, or can't be looked for.
 void CalmCheck::excuse(const char* id, const char* reason) {
-    const Exemption exemption{calm_not_checked, id, reason};
+    const Exemption exemption{id_of(ExemptionKind::calm_not_checked), id, reason};
     if (!std::ranges::contains(exemptions, exemption)) exemptions.push_back(exemption);
 }
 

@@ -10,10 +10,6 @@
 
 namespace whitewater::scenarios {
 
-// The ID of the exemption for a finding that doesn't count, or that can't be looked for. Its `what`
-// is the ID of that finding.
-inline constexpr const char* calm_not_checked = "not_checked.calm";
-
 // The constructor releases the held messages. Then call check_rest() and check_service(), each
 // after a further `pause`. No fault is repaired, and the servers that a fault has cut off are left
 // out.

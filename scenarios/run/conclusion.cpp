@@ -1,6 +1,4 @@
-// Hands the findings of a run to the judge, and completes its result.
-#include <fmt/format.h>
-
+// Collects the reports of a run's observers, and has the judge rule on them.
 #include <algorithm>
 
 #include "scenarios/run/observers/aftermath.hpp"
@@ -17,135 +15,154 @@
 
 namespace whitewater::scenarios {
 
-void RunLoop::add(Verdict verdict, std::string id, std::string sentence) {
-    add(make_finding(verdict, std::move(id), std::move(sentence)));
-}
-
 Finding RunLoop::found_now(Finding finding) {
     return scenarios::found_now(std::move(finding), cluster_.world());
 }
 
-void RunLoop::add(Finding finding) {
-    judge_.admit(found_now(std::move(finding)), result_);
+void RunLoop::report(Verdict verdict, std::string id, std::string sentence) {
+    report(found_now(make_finding(verdict, std::move(id), std::move(sentence))));
 }
 
-void RunLoop::add_limit_exceeded(Time limit) {
-    add(Verdict::liveness, "limit.reached",
-        fmt::format("the steps did not finish within the limit of {} because {}: {}",
-                    to_text(limit), steps_.what_is_running(), describe(cluster_)));
-}
-
-void RunLoop::add_failed_step(const Finding& finding) {
+void RunLoop::report_failed_step(const Finding& finding) {
     // A shutdown needs no leader, so a cluster that can't elect one doesn't explain it.
     const bool has_waited = finding.verdict == Verdict::liveness || steps_.has_missed_answer();
     const bool needs_leader = has_waited && !finding.kind.is(Family::stop);
-    add_of_step(finding, needs_leader ? facts_of_stall(cluster_) : raft::Facts{});
+    report_step(finding, needs_leader ? facts_of_stall(cluster_) : raft::Facts{});
 }
 
-// Adds the failure of a step, or the finding that a line had no effect.
-void RunLoop::add_of_step(Finding finding, raft::Facts facts) {
+// Reports the failure of a step, or the finding that a line had no effect.
+void RunLoop::report_step(Finding finding, raft::Facts facts) {
     if (finding.at == formed_at_ && steps_.has_failed_on_election())
         facts.add(raft::FindingFact::elected_while_forming);
     finding.facts.add(facts);
     UnmetSteps{fitted_, steps_, cluster_, features_.has_seen_stall()}.explain(finding);
     fitted_.name_ignored_settings(finding);
-    judge_.admit(std::move(finding), result_);
+    report(std::move(finding));
 }
 
-void RunLoop::add_with(raft::FindingFact fact, Finding finding) {
+void RunLoop::report_with(raft::FindingFact fact, Finding finding) {
     finding.facts.add(fact);
-    judge_.admit(std::move(finding), result_);
+    report(std::move(finding));
+}
+
+void RunLoop::report_warnings(const std::vector<std::string>& texts) {
+    for (const std::string& text : texts) report(RunWarning{text});
 }
 
 bool RunLoop::has_waited_in_vain() const {
-    if (result_.findings.empty() || has_failed()) return false;
+    const std::vector<Finding> failed = failures();
+    if (failed.empty() || has_failed()) return false;
     return steps_.has_missed_answer() ||
-           std::ranges::contains(result_.findings, Verdict::liveness, &Finding::verdict);
+           std::ranges::contains(failed, Verdict::liveness, &Finding::verdict);
 }
 
-void RunLoop::conclude() {
-    const raft::SafetyChecker& safety = cluster_.safety();
-    add_violations(safety.findings(), result_);
-    differences_.add_to(result_.findings);
-    if (is_aborted())  // a broken property came first, but a death is graver than a broken rule
-        result_.findings.insert(
-            cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
-            options_.abort->finding);
-    if (has_waited_in_vain()) result_.stacks = stacks_of(cluster_);
-    for (Finding& finding : failed_checks(cluster_)) add(std::move(finding));
-    add_history();
+RunResult RunLoop::conclude() {
+    report_safety();
+    const std::string stacks = has_waited_in_vain() ? stacks_of(cluster_) : "";
+    report_history();
     for (const Finding& finding : steps_.missed_qualities())
-        add_with(raft::FindingFact::quality, finding);
-    check_vacuity();
-    if (auto finding = unobserved_violation(cluster_.operations(), result_.findings))
-        add(std::move(*finding));
-    collect_exemptions();
-    note_forgetful_starts(cluster_.world(), result_);
-    judge_own_files(cluster_, judge_, result_);
-    add_figures(scenario_, cluster_, steps_.conditions(), result_.figures);
-    result_.figures.records = cluster_.world().recorder().last();
-    result_.figures.asked = features_.asked();
-    result_.figures.worked = features_.worked();
-    result_.figures.worked.merge(matched_checked_fields(options_.guest, cluster_));
-    result_.figures.omitted = omitted_fields(safety.findings());
-    result_.seed = options_.seed;
-    result_.raft = options_.raft;
-    result_.fingerprint = cluster_.world().recorder().fingerprint();
-    judge_.conclude(result_, safety.findings(),
-                    [&safety](raft::Symptom symptom) { return safety.known_cause_of(symptom); });
+        report_with(raft::FindingFact::quality, finding);
+    report_if_nothing_failed();
+    report_exemptions();
+    reports_.append_range(notices_of(cluster_));
+
+    RunResult result = judge_.rule(reports_, context());
+    result.seed = options_.seed;
+    result.raft = options_.raft;
+    result.fingerprint = cluster_.world().recorder().fingerprint();
+    result.figures = figures();
+    result.stacks = stacks;
     // No mistake with timers excuses a broken promise, so only a stall gets a hint.
-    if (!result_.findings.empty() && !is_ours() && result_.verdict >= Verdict::liveness)
-        result_.findings.front().hint = timer_hint(features_.timers(), cluster_);
+    if (!result.findings.empty() && !is_ours() && result.verdict >= Verdict::liveness)
+        result.findings.front().hint = timer_hint(features_.timers(), cluster_);
+    return result;
 }
 
-void RunLoop::check_vacuity() {
+// Reports the violations, and the crash or the failed CHECK that has ended the run.
+void RunLoop::report_safety() {
+    // A broken property came first, but a death is graver than a broken rule.
+    const bool has_broken_property = cluster_.first_property() != nullptr;
+    if (is_aborted() && !has_broken_property) report(options_.abort->finding);
+    report(&cluster_.safety().findings());
+    if (is_aborted() && has_broken_property) report(options_.abort->finding);
+    for (Finding& finding : failed_checks(cluster_)) report(found_now(std::move(finding)));
+}
+
+void RunLoop::report_history() {
+    JudgedHistory judged = check_history(cluster_.operations(), options_.budget);
+    figures_.linearizability = std::move(judged.path);
+    if (!judged.finding) return;
+    Finding& finding = *judged.finding;
+    if (finding.verdict == Verdict::undecided)
+        finding = found_now(finding);
+    else if (recovered_ != 0 && finding.event > recovered_)
+        mark_as_after_recovery(finding);
+    report(std::move(finding));
+}
+
+// Reports what would add nothing to a failure: that the run hasn't tested what it was meant to, and
+// a violation that no client noticed.
+void RunLoop::report_if_nothing_failed() {
     // After a stall that doesn't count, requests are still open through no fault of the
     // scenario.
-    const bool has_stalled = phase_ && !result_.figures.recovery;
-    const bool is_complete = result_.findings.empty() && !options_.until && !has_stalled;
+    const bool has_stalled = phase_ && !figures_.recovery;
+    const bool is_complete = failures().empty() && !options_.until && !has_stalled;
     if (!scenario_.setup.is_lenient) {
         const VacuityCheck vacuity(
             steps_.faults(), steps_.chaos_runs(), steps_.empty_steps(),
             {.has_adapter = options_.guest != nullptr, .fails = options_.fail_idle});
-        add_warnings(vacuity.warnings());
+        report_warnings(vacuity.warnings());
         if (is_complete) {
-            add_warnings(vacuity.idle_faults());
-            for (const Finding& finding : vacuity.vacuous()) add_of_step(finding);
+            report_warnings(vacuity.idle_faults());
+            for (const Finding& finding : vacuity.vacuous()) report_step(finding);
         }
     }
-    add_warnings(fitted_.warnings());
+    report_warnings(fitted_.warnings());
     if (is_complete && cluster_.world().steps() == 0)
-        add(Verdict::vacuous, "vacuity_check.nothing_happened",
-            "the run ended before anything happened");
+        report(Verdict::vacuous, "vacuity_check.nothing_happened",
+               "the run ended before anything happened");
+    if (auto finding = unobserved_violation(cluster_.operations(), failures()))
+        report(found_now(std::move(*finding)));
 }
 
-void RunLoop::add_warnings(const std::vector<std::string>& warnings) {
-    for (const std::string& text : warnings) result_.warnings.push_back({text});
-}
-
-void RunLoop::add_history() {
-    JudgedHistory judged = check_history(cluster_.operations(), options_.budget);
-    result_.figures.linearizability = std::move(judged.path);
-    if (!judged.finding) return;
-    if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
-    if (recovered_ != 0 && judged.finding->event > recovered_)
-        mark_as_after_recovery(*judged.finding);
-    judge_.admit(std::move(*judged.finding), result_);
-}
-
-void RunLoop::collect_exemptions() {
-    std::vector<Exemption>& list = result_.exemptions;
+void RunLoop::report_exemptions() {
     if (scenario_.setup.liveness == LivenessScope::off)
-        list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
+        report(Exemption{"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
     if (scenario_.setup.raft.audit && !judge_.fails_on_advice())
-        list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
-    if (const auto& step = steps_.first_skipped()) add_with(raft::FindingFact::lenient, *step);
-    fitted_.exempt(steps_.administrator(), list);
-    exempt_void(cluster_, list);
-    exempt_lost_writes(cluster_.operations(), list);
-    result_.void_reason = void_reason(cluster_);
-    result_.skipped = cluster_.safety().skipped();
-    exempt_skipped(result_.skipped, list);
+        report(Exemption{"not_checked.audit", "the audit", "it gives only advice"});
+    if (const auto& step = steps_.first_skipped()) report_with(raft::FindingFact::lenient, *step);
+    reports_.append_range(fitted_.exemptions(steps_.administrator()));
+    if (const auto lost_disks = void_exemption(cluster_)) report(*lost_disks);
+    if (const auto lost_writes = lost_writes_exemption(cluster_.operations())) report(*lost_writes);
+    reports_.append_range(exemptions_for(cluster_.safety().skipped()));
+    if (const auto forgotten = forgetful_exemption(cluster_.world())) report(*forgotten);
+}
+
+RunContext RunLoop::context() const {
+    const raft::SafetyChecker& safety = cluster_.safety();
+    return {.known_violations = safety.findings().excused(),
+            .known_cause_of =
+                [&safety](raft::Symptom symptom) { return safety.known_cause_of(symptom); },
+            .add_circumstances =
+                [this](Finding& failure) {
+                    differences_.add_to(failure);
+                    name_forgetful_starts(cluster_.world(), failure);
+                    name_damage(cluster_, failure);
+                    name_overtaking(cluster_, failure);
+                },
+            .first_posix_loss = cluster_.world().first_posix_loss(),
+            .has_raft_stopped = cluster_.failed_consensus().has_value()};
+}
+
+RunFigures RunLoop::figures() {
+    RunFigures figures = figures_;
+    add_figures(scenario_, cluster_, steps_.conditions(), figures);
+    figures.records = cluster_.world().recorder().last();
+    figures.asked = features_.asked();
+    figures.worked = features_.worked();
+    figures.worked.merge(matched_checked_fields(options_.guest, cluster_));
+    figures.omitted = omitted_fields(cluster_.safety().findings());
+    return figures;
 }
 
 }  // namespace whitewater::scenarios

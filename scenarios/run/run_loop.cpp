@@ -79,13 +79,16 @@ bool RunLoop::run_steps(const Predicate& is_enough, Time wake) {
         advance_steps();
         if (has_failed()) break;
         if (steps_.failure().has_value()) {
-            add_failed_step(*steps_.failure());
+            report_failed_step(*steps_.failure());
             break;
         }
         if (is_enough()) return true;
         if (is_finished()) break;
         if (cluster_.world().now() >= limit_of_steps_) {
-            add_limit_exceeded(limit_of_steps_);
+            report(Verdict::liveness, "limit.reached",
+                   fmt::format("the steps did not finish within the limit of {} because {}: {}",
+                               to_text(limit_of_steps_), steps_.what_is_running(),
+                               describe(cluster_)));
             break;
         }
         advance(std::min({steps_.wakes_at(), wake, limit_of_steps_}), steps_.asleep_until());
@@ -109,11 +112,11 @@ RunResult RunLoop::finish() {
     else if (has_begun_)
         run_to_the_end();
     activity_.is_simulating = false;
-    conclude();
+    RunResult result = conclude();
     if (options_.trace != nullptr)
         cluster_.world().recorder().trim(options_.trace->schema, {"fault", "request", "check"});
     activity_.is_simulating = true;  // the servers still have to be destroyed
-    return std::move(result_);
+    return result;
 }
 
 // Waits until the servers have joined each other, if the adapter asks for that. No fault has
@@ -132,10 +135,10 @@ bool RunLoop::await_formation() {
             return true;
         }
         if (cluster_.world().now() >= limit)
-            add(Verdict::liveness, "limit.not_formed",
-                fmt::format("the cluster hadn't formed after {}, so no step began. The adapter "
-                            "didn't call formed() on {}: {}",
-                            to_text(limit), list_of(missing), describe(cluster_)));
+            report(Verdict::liveness, "limit.not_formed",
+                   fmt::format("the cluster hadn't formed after {}, so no step began. The adapter "
+                               "didn't call formed() on {}: {}",
+                               to_text(limit), list_of(missing), describe(cluster_)));
         if (cluster_.world().now() >= end) break;
         advance(end);
     }
@@ -147,10 +150,11 @@ void RunLoop::run_to_the_end() {
     const bool is_intact =
         !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
     if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
-    if (was_ended_by_storm(result_)) return;
+    if (is_storm_) return;
     if (scenario_.setup.liveness == LivenessScope::calm) return check_calm();
-    if (result_.findings.empty() || is_inconclusive(result_)) return check_liveness();
-    const Finding& failure = result_.findings.front();
+    const std::vector<Finding> failed = failures();
+    if (failed.empty() || failed.front().kind.is(Family::not_applicable)) return check_liveness();
+    const Finding& failure = failed.front();
     const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
     if (is_timeout && judge_.suspects_known_stall(failure, cluster_.safety()))
         look_for_known_stall();
@@ -168,7 +172,7 @@ void RunLoop::run_until(Time end) {
         }
         advance(wake);
     }
-    if (steps_.failure()) add_of_step(*steps_.failure());
+    if (steps_.failure()) report_step(*steps_.failure());
 }
 
 // A step can start a server, which can fail at once.
@@ -224,25 +228,26 @@ bool RunLoop::has_reached_limit() {
     if (!limits_.is_exceeded(cluster_.world())) [[likely]]
         return false;
     const RunLimits::Exceeded limit = limits_.exceeded(cluster_.world());
-    add(Verdict::undecided, limit.id, limit.sentence);
+    report(Verdict::undecided, limit.id, limit.sentence);
     return true;
 }
 
-// Returns true if a random scenario has become a storm, and says so in the result.
+// Returns true if a random scenario has become a storm, and reports that.
 bool RunLoop::is_storm() {
     const std::uint64_t events = cluster_.world().recorder().last();
     if (events < fewest_events_of_storm) [[likely]]
         return false;
     if (!scenario_.source.may_storm()) return false;
-    if (was_ended_by_storm(result_)) return true;
+    if (is_storm_) return true;
     const Time now = cluster_.world().now();
     const auto heartbeats = static_cast<std::uint64_t>(now.us / scenario_.setup.raft.heartbeat.us);
     const std::uint64_t operations = cluster_.operations().history().size();
     if (events < events_of_storm(scenario_.setup.machines(), heartbeats + operations)) return false;
-    add(Verdict::undecided, ended_by_storm,
-        fmt::format("the run was cut short, because it had {} events by {}, far more than its "
-                    "heartbeats and its clients explain",
-                    events, to_text(now)));
+    report(Verdict::undecided, ended_by_storm,
+           fmt::format("the run was cut short, because it had {} events by {}, far more than its "
+                       "heartbeats and its clients explain",
+                       events, to_text(now)));
+    is_storm_ = true;
     return true;
 }
 
@@ -262,8 +267,8 @@ bool RunLoop::is_finished() {
 bool RunLoop::is_interrupted() {
     const bool is_due = cluster_.world().steps() % steps_between_looks == 0;
     if (!is_due || !options_.is_interrupted || !options_.is_interrupted()) return false;
-    add(Verdict::interrupted, "interrupted.by_user",
-        fmt::format("interrupted at {}", to_text(cluster_.world().now())));
+    report(Verdict::interrupted, "interrupted.by_user",
+           fmt::format("interrupted at {}", to_text(cluster_.world().now())));
     return true;
 }
 
@@ -289,10 +294,10 @@ void RunLoop::check_liveness() {
         without_writes = check_idle_recovery(*phase_, cluster_);
         if (!await(*without_writes)) return;
     }
-    if (const auto stall = await_recovery([] { return false; })) judge_.admit(*stall, result_);
-    if (!result_.figures.recovery || cluster_.first_property()) return;
+    if (const auto stall = await_recovery([] { return false; })) report(*stall);
+    if (!figures_.recovery || cluster_.first_property()) return;
     // Only a recovery shows that nothing but a later write was missing.
-    if (without_writes->failure) return judge_.admit(*without_writes->failure, result_);
+    if (without_writes->failure) return report(*without_writes->failure);
     if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_, judge_.patience())))
         return;
     if (!passes(*check_each_member(setup, cluster_))) return;
@@ -300,7 +305,7 @@ void RunLoop::check_liveness() {
 }
 
 void RunLoop::check_calm() {
-    if (!result_.findings.empty()) return;
+    if (!failures().empty()) return;
     const auto pause = [this] {
         const Time end = cluster_.world().now() + CalmCheck::pause;
         while (!is_finished()) {
@@ -312,8 +317,8 @@ void RunLoop::check_calm() {
     steps_.stop_everything();
     CalmCheck check(scenario_, steps_, cluster_);
     if (pause() && check.check_rest() && pause()) check.check_service();
-    for (const Finding& finding : check.findings) judge_.admit(finding, result_);
-    result_.exemptions.append_range(check.exemptions);
+    reports_.append_range(check.findings);
+    reports_.append_range(check.exemptions);
 }
 
 // A step has timed out. The phase ends once that step has got what it waited for, because no
@@ -325,7 +330,7 @@ void RunLoop::look_for_known_stall() {
     if (!begin_liveness_phase(all_run)) return;
     const auto stall = await_recovery(
         [this] { return steps_.failure() && steps_.is_met_too_late(phase_->clients()); });
-    if (stall && judge_.knows(*stall)) judge_.admit(*stall, result_);
+    if (stall && judge_.knows(*stall)) report(*stall);
 }
 
 // Returns what is missing at the deadline.
@@ -340,10 +345,9 @@ std::optional<Finding> RunLoop::await_recovery(const std::function<bool()>& is_n
         advance(phase_->deadline());
         if (!has_failed()) cluster_.note_failures([this] { phase_->tend(); });
     }
-    for (Exemption& exemption : phase_->exemptions())
-        result_.exemptions.push_back(std::move(exemption));
+    reports_.append_range(phase_->exemptions());
     if (has_failed() || !phase_->is_over()) return stall;
-    result_.figures.recovery = phase_->recovery();
+    figures_.recovery = phase_->recovery();
     recovered_ = cluster_.world().recorder().last();
     cluster_.check_converged();
     return std::nullopt;
@@ -362,13 +366,13 @@ bool RunLoop::await(ServiceCheck& check) {
 }
 
 bool RunLoop::passes(ServiceCheck& check) {
-    const std::size_t before = result_.findings.size();
+    const std::size_t before = failures().size();
     bool is_complete = await(check);
     while (check.failure) {
-        judge_.admit(*std::exchange(check.failure, std::nullopt), result_);
-        is_complete = result_.findings.size() == before && check.resume() && await(check);
+        report(*std::exchange(check.failure, std::nullopt));
+        is_complete = failures().size() == before && check.resume() && await(check);
     }
-    result_.exemptions.append_range(check.exemptions);
+    reports_.append_range(check.exemptions);
     return is_complete;
 }
 

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
@@ -80,24 +81,29 @@ class RunLoop {
     bool await(ServiceCheck& check);
     bool passes(ServiceCheck& check);
 
+    void report(Report report) { reports_.push_back(std::move(report)); }
+    std::vector<Finding> failures() const { return judge_.failures_in(reports_); }
+
     // These are in conclusion.cpp.
-    void add(Verdict verdict, std::string id, std::string sentence);
-    void add(Finding finding);
-    void add_limit_exceeded(Time limit);
-    void add_failed_step(const Finding& finding);
-    void add_of_step(Finding finding, raft::Facts facts = {});
-    void add_with(raft::FindingFact fact, Finding finding);
+    void report(Verdict verdict, std::string id, std::string sentence);
+    void report_failed_step(const Finding& finding);
+    void report_step(Finding finding, raft::Facts facts = {});
+    void report_with(raft::FindingFact fact, Finding finding);
+    void report_warnings(const std::vector<std::string>& texts);
     bool has_waited_in_vain() const;
-    void conclude();
-    void check_vacuity();
-    void add_warnings(const std::vector<std::string>& warnings);
-    void add_history();
-    void collect_exemptions();
+    RunResult conclude();
+    void report_safety();
+    void report_history();
+    void report_if_nothing_failed();
+    void report_exemptions();
+    RunContext context() const;
+    RunFigures figures();
 
     FittedScenario fitted_;
     const Scenario& scenario_;
     const RunOptions& options_;
     Judge judge_;
+    Reports reports_;
     raft::TermNotation notation_{judge_.traits};
     Activity& activity_ = activity();
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
@@ -110,9 +116,10 @@ class RunLoop {
     sim::Seq recovered_ = 0;         // the last event of the recovery; 0: there was none
     std::optional<Time> formed_at_;  // when the steps began, if the cluster had to form first
     StateDifferences differences_;
-    RunResult result_;
+    RunFigures figures_;
     RunLimits limits_{options_.max_events};
     bool has_begun_ = false;
+    bool is_storm_ = false;
     bool have_steps_ended_ = false;
     Time limit_of_steps_;
     std::size_t operations_of_steps_ = 0;  // in the history, when the liveness phase began

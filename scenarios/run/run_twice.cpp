@@ -5,7 +5,6 @@
 
 #include "scenarios/run/run.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
@@ -62,7 +61,7 @@ RunResult run_twice(const Scenario& scenario, const RunOptions& options) {
         result.findings.push_back(
             make_finding(Verdict::nondeterministic, "determinism.runs_differ",
                          "two runs with the same seed differ: " + *difference));
-        judge_for(options).conclude(result);
+        ignore_known(result, options.known);
     }
     return result;
 }

@@ -36,7 +36,7 @@ bool is_of_step(const Finding& finding) {
 // it was saved, doesn't: it may be in every run, and would hide all assertions.
 std::string harm_before(const Finding& assertion, const RunResult& result) {
     std::vector<Finding> findings = result.findings;
-    for (const scenarios::ExcusedFinding& known : result.excused) findings.push_back(known.finding);
+    for (const scenarios::RuledFinding& known : result.excused()) findings.push_back(known.finding);
     for (const Finding& finding : findings) {
         const bool is_harm = gravity_of(finding) == name_of(raft::Gravity::harm);
         if (is_harm && !is_of_step(finding) && finding.event <= assertion.event) return finding.id;
@@ -44,16 +44,11 @@ std::string harm_before(const Finding& assertion, const RunResult& result) {
     return "";
 }
 
-void fail_by(const Finding& assertion, RunResult& result) {
-    result.verdict = assertion.verdict;
-    result.findings = {assertion};
-}
-
 // Lets the assertion fail the run, unless a check has failed, or a known failure explains it.
 void add_assertion(const Finding& assertion, const std::string& harm, RunResult& result) {
     // An `always` may fail during an `await` that then times out.
     if (has_failed(result) && !is_of_step(result.findings.front())) return;
-    fail_by(assertion, result);
+    result.fail_only_by(assertion);
     if (harm.empty()) return ignore_known(result, testing::run_options().known);
     result.exemptions.push_back({"known.before_assertion", assertion.sentence,
                                  fmt::format("the known failure {} came first", harm)});

@@ -44,10 +44,10 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
     if (have_all_ended(runs) && !is_search)
         return shared.about_test(Objection::Kind::skip,
                                  "a known failure ended every run, or none was applicable");
-    const auto vacuous = runs.exemptions.find(scenarios::vacuous_run);
-    if (vacuous != runs.exemptions.end() && vacuous->second.runs == runs.runs)
+    const auto* vacuous = runs.exempt(scenarios::ExemptionKind::vacuous_run);
+    if (vacuous != nullptr && vacuous->runs == runs.runs)
         return failure("vacuous: no case has tested what it was meant to: " +
-                       printable(vacuous->second.example.reason));
+                       printable(vacuous->example.reason));
     std::vector<scenarios::Finding> lacks =
         judge_vacuity(runs, testing::run_options().known).findings;
     if (const auto few = judge_share_of_passes(runs)) lacks.push_back(*few);
@@ -78,7 +78,10 @@ std::string remarks_on(scenarios::Tally runs) {
         return tested_raft_line() + exemption_counts(runs, seed_of) + of_all_runs +
                coverage_and_advice(runs, seed_of);
     std::erase_if(runs.exemptions, [](const auto& keyed) {
-        return !keyed.first.starts_with("known.") && !keyed.first.starts_with("kept.");
+        const scenarios::Exemption& exemption = keyed.second.example;
+        return !exemption.is(scenarios::ExemptionKind::known) &&
+               !exemption.is(scenarios::ExemptionKind::known_cause) &&
+               !exemption.is(scenarios::ExemptionKind::known_bug);
     });
     return exemption_counts(runs, seed_of) + of_all_runs;
 }

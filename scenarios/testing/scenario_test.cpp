@@ -44,7 +44,7 @@ class SeedsOfScenario final : public test::detail::CaseSource {
         scenario_.setup.seed = seed;
         test::detail::CaseEnd end = run_whole(scenario_, shared);
         for (const scenarios::Exemption& exemption : end.result->exemptions)
-            has_violated_ |= exemption.id == scenarios::expected_violation;
+            has_violated_ |= exemption.is(scenarios::ExemptionKind::expected_violation);
         return end;
     }
 

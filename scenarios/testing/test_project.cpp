@@ -161,8 +161,7 @@ std::string TestProject::retry_kept() {
                     if (!is_back && kept_failure_for(failed) != nullptr) continue;
                     // Report only this failure, without the known ones of the same run.
                     scenarios::RunResult alone = run.result;
-                    alone.verdict = failed.finding.verdict;
-                    alone.findings = {failed.finding};
+                    alone.fail_only_by(failed.finding);
                     text += finding_text(run.scenario, alone);
                 }
         }

@@ -102,7 +102,8 @@ ClassifiedRun FailureClassifier::without_known(const FinishedRun& run, BugMatche
             excuse(exemption_for(failed.finding, *owner), "the known failure " + owner->folder);
         } else if (bugs && bugs->is_consent) {
             listed_bugs_.add_sighting(failed, *bugs);
-            excuse({"kept.known_bug", failed.finding.id, "it fits a bug that known-bugs lists"},
+            excuse({id_of(ExemptionKind::known_bug), failed.finding.id,
+                    "it fits a bug that known-bugs lists"},
                    "a known bug");
         } else {
             if (bugs) bundled.emplace(failed.pattern.symptom, *bugs);

@@ -5,17 +5,42 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
-#include "raft/invariants/judge/table.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-void add_once(Exemption exemption, std::vector<Exemption>& list) {
-    if (!std::ranges::contains(list, exemption)) list.push_back(std::move(exemption));
+// A final dot stands for any subject.
+constexpr std::pair<ExemptionKind, std::string_view> ids_of_kinds[] = {
+    {ExemptionKind::known, "known."},
+    {ExemptionKind::known_cause, "kept.known_cause"},
+    {ExemptionKind::known_bug, "kept.known_bug"},
+    {ExemptionKind::rest_of_run, "ended.run"},
+    {ExemptionKind::not_checked, "not_checked."},
+    {ExemptionKind::calm_not_checked, "not_checked.calm"},
+    {ExemptionKind::forgotten_promises, "not_checked.forgotten_promises"},
+    {ExemptionKind::undetectable_loss, "storage.undetectable_loss"},
+    {ExemptionKind::halt_after_damage, "halted.damage"},
+    {ExemptionKind::lost_disks, "void.lost_disks"},
+    {ExemptionKind::lost_writes, "force.lost_writes"},
+    {ExemptionKind::expected_violation, "must.expected"},
+    {ExemptionKind::vacuous_run, "vacuous.run"},
+    {ExemptionKind::inapplicable_scenario, "not_applicable.scenario"},
+};
+
+std::string_view stem_of(ExemptionKind kind) {
+    for (const auto& [row_kind, stem] : ids_of_kinds)
+        if (row_kind == kind) return stem;
+    std::unreachable();
+}
+
+// Returns "" if the ID is of another kind.
+std::string_view subject_in(std::string_view id, ExemptionKind kind) {
+    return is_of_kind(id, kind) ? id.substr(stem_of(kind).size()) : "";
 }
 
 // Returns one clause for each thing to report, joined by "; ". The kits spell the fields in their
@@ -45,42 +70,44 @@ std::string remedy_for(raft::EvidenceSet missing) {
 
 }  // namespace
 
-void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
+std::string id_of(ExemptionKind kind, std::string_view subject) {
+    return std::string(stem_of(kind)).append(subject);
+}
+
+bool is_of_kind(std::string_view id, ExemptionKind kind) {
+    const std::string_view stem = stem_of(kind);
+    return stem.ends_with('.') ? id.starts_with(stem) : id == stem;
+}
+
+bool Exemption::is_skipped_check() const {
+    return raft::check_named(subject_in(id, ExemptionKind::not_checked)).has_value();
+}
+
+std::string Exemption::known_word() const {
+    return std::string(subject_in(under.empty() ? id : under, ExemptionKind::known));
+}
+
+const Exemption* find_exemption(const std::vector<Exemption>& list, ExemptionKind kind) {
+    for (const Exemption& exemption : list)
+        if (exemption.is(kind)) return &exemption;
+    return nullptr;
+}
+
+std::vector<Exemption> exemptions_for(const std::vector<raft::SkippedCheck>& skipped) {
     // A guest that shows neither its disk nor its votes is a whole server, such as etcd. Its
     // adapter can't report more, so we suggest no remedy.
     const bool is_whole_server = std::ranges::any_of(skipped, [](const auto& skipped_check) {
         return skipped_check.missing.contains(raft::Evidence::disk) &&
                skipped_check.missing.contains(raft::Evidence::votes);
     });
+    std::vector<Exemption> list;
     for (const raft::SkippedCheck& skipped_check : skipped) {
         const std::string check(name_of(skipped_check.check));
-        add_once({"not_checked." + check, check, raft::reason_for(skipped_check),
-                  is_whole_server ? "" : remedy_for(skipped_check.missing)},
-                 list);
+        list.push_back({id_of(ExemptionKind::not_checked, check), check,
+                        raft::reason_for(skipped_check),
+                        is_whole_server ? "" : remedy_for(skipped_check.missing)});
     }
-}
-
-void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list) {
-    for (const std::string& word : known) {
-        const raft::JudgeRow& row = *row_for(word, raft::FindingFact::known);
-        add_once(
-            {std::string(row.exemption) + word, "the finding " + word, std::string(row.reason)},
-            list);
-    }
-}
-
-void exempt_consequence(const std::string& id, const std::string& word,
-                        std::vector<Exemption>& list) {
-    const raft::JudgeRow& row = *row_for(id, raft::FindingFact::follows_from_known);
-    add_once({std::string(row.exemption) + id, id, fmt::format(fmt::runtime(row.reason), word), "",
-              "known." + word},
-             list);
-}
-
-void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list) {
-    add_once({rest_of_run, "the rest of the run", "the known failure " + word + " ended it", "",
-              "known." + word},
-             list);
+    return list;
 }
 
 std::string exemption_lines(const std::vector<Exemption>& list) {

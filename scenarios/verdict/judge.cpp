@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
@@ -34,7 +35,7 @@ std::set<std::string> known_entries_for(const Finding& finding,
 // Returns the --known entry that covers a wrong answer before the failed step, or "". The step may
 // have expected the answer that the known bug got wrong.
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
-    for (const ExcusedFinding& excused : result.excused) {
+    for (const RuledFinding& excused : result.excused()) {
         const bool is_about_answers = excused.finding.verdict == Verdict::not_linearizable ||
                                       excused.finding.kind.is(raft::Check::exactly_once);
         if (is_about_answers && excused.finding.event <= step.event) return excused.word;
@@ -52,58 +53,91 @@ bool duplicates_store_finding(const Finding& violation, const Finding& store_fin
 // Returns the --known entry for the bug from which the finding follows, or "". It skips safety
 // violations, whose causes the checkers have already looked for.
 std::string known_cause_of(const Finding& finding, const RunResult& result,
-                           const raft::Findings& violations, const KnownCauseLookup& cause_of) {
+                           const RunContext& context) {
     const Verdict verdict = finding.verdict;
     if (verdict == Verdict::not_linearizable || finding.kind.is(Family::unobserved_violation)) {
         // Any known violation up to the last of the conflicting answers may have caused them.
         sim::Seq last = finding.event;
         for (const sim::Seq answer : finding.events) last = std::max(last, answer);
-        return cause_of_wrong_answer(last, finding.servers, violations.excused());
+        return cause_of_wrong_answer(last, finding.servers, context.known_violations);
     }
-    for (const ExcusedFinding& excused : result.excused)
+    for (const RuledFinding& excused : result.excused())
         if (duplicates_store_finding(finding, excused.finding)) return excused.word;
     if (finding.kind.check) return {};
     // If the recovery failed in a known way, a timeout of an earlier step was the same stall. The
     // liveness phase runs after a failed step only if that step timed out.
     if (verdict == Verdict::liveness || verdict == Verdict::expectation)
-        for (const ExcusedFinding& excused : result.excused)
+        for (const RuledFinding& excused : result.excused())
             if (excused.finding.kind.is(Family::recovery)) return excused.word;
     if (verdict == Verdict::expectation) {
         const std::string word = wrong_answer_before(finding, result);
-        return word.empty() ? cause_of(raft::Symptom::unexpected_state) : word;
+        return word.empty() ? context.known_cause_of(raft::Symptom::unexpected_state) : word;
     }
     const bool is_stop = verdict == Verdict::safety || verdict == Verdict::liveness ||
                          verdict == Verdict::vacuous || verdict == Verdict::undecided;
-    return is_stop ? cause_of(raft::Symptom::stop) : "";
+    return is_stop ? context.known_cause_of(raft::Symptom::stop) : "";
 }
 
-void excuse_named(RunResult& result, const std::set<std::string>& known,
-                  std::vector<Finding>& findings) {
-    std::erase_if(findings, [&](const Finding& finding) {
-        std::set<std::string> words = known_entries_for(finding, known);
-        if (words.empty() || finding.kind.is(Family::ended_by_known)) return false;
-        result.excused.push_back({finding, *words.begin()});
-        result.known.merge(words);
+// Sets aside the failures that a word of `known` names.
+void excuse_named(RunResult& result, const std::set<std::string>& known) {
+    std::erase_if(result.findings, [&](const Finding& finding) {
+        const std::set<std::string> names = known_entries_for(finding, known);
+        if (names.empty() || finding.kind.is(Family::ended_by_known)) return false;
+        result.set_aside.push_back({finding, Ruling::known, *names.begin(), names});
         return true;
+    });
+}
+
+// Lists the advice that a word of `known` names as known instead, after the other known findings.
+void excuse_advice(RunResult& result, const std::set<std::string>& known) {
+    std::vector<RuledFinding> named;
+    std::erase_if(result.set_aside, [&](const RuledFinding& ruled) {
+        if (ruled.is_excused()) return false;
+        const std::set<std::string> names = known_entries_for(ruled.finding, known);
+        if (!names.empty()) named.push_back({ruled.finding, Ruling::known, *names.begin(), names});
+        return !names.empty();
+    });
+    result.set_aside.append_range(named);
+}
+
+// Sets aside the failures that follow from a known finding.
+void excuse_consequences(RunResult& result, const RunContext& context) {
+    std::erase_if(result.findings, [&](const Finding& finding) {
+        const std::string word = known_cause_of(finding, result, context);
+        if (!word.empty()) result.set_aside.push_back({finding, Ruling::consequence, word});
+        return !word.empty();
     });
 }
 
 // Notes in the result which known findings were ignored, and whether one has ended the run.
 void list_known(RunResult& result) {
-    exempt_known(result.known, result.exemptions);
-    for (const ExcusedFinding& excused : result.excused) {
-        if (excused.is_consequence)
-            exempt_consequence(excused.finding.id, excused.word, result.exemptions);
+    const auto exempt_once = [&list = result.exemptions](const Exemption& exemption) {
+        if (!std::ranges::contains(list, exemption)) list.push_back(exemption);
+    };
+    for (const std::string& word : result.known_words())
+        exempt_once({id_of(ExemptionKind::known, word), "the finding " + word,
+                     std::string(row_for(word, raft::FindingFact::known)->reason)});
+    for (const auto& [finding, ruling, word, names] : result.excused()) {
+        const std::string under = id_of(ExemptionKind::known, word);
+        if (ruling == Ruling::consequence) {
+            const raft::JudgeRow& row = *row_for(finding.id, raft::FindingFact::follows_from_known);
+            exempt_once({.id = std::string(row.exemption) + finding.id,
+                         .what = finding.id,
+                         .reason = fmt::format(fmt::runtime(row.reason), word),
+                         .under = under});
+        }
         // A run that a known failure has cut short must not count as passed. It gets one finding
         // that says so, unless it has failed anyway.
-        if (!result.findings.empty() || !ends_the_run(excused.finding)) continue;
-        exempt_rest_of_run(excused.word, result.exemptions);
-        Finding& end = result.findings.emplace_back(
-            make_finding(Verdict::vacuous, ended_by_known,
-                         fmt::format("the known failure {} ended the run: {}", excused.word,
-                                     excused.finding.sentence)));
-        end.at = excused.finding.at;
-        end.event = excused.finding.event;
+        if (!result.findings.empty() || !ends_the_run(finding)) continue;
+        exempt_once({.id = id_of(ExemptionKind::rest_of_run),
+                     .what = "the rest of the run",
+                     .reason = "the known failure " + word + " ended it",
+                     .under = under});
+        Finding& end = result.findings.emplace_back(make_finding(
+            Verdict::vacuous, ended_by_known,
+            fmt::format("the known failure {} ended the run: {}", word, finding.sentence)));
+        end.at = finding.at;
+        end.event = finding.event;
     }
 }
 
@@ -130,8 +164,7 @@ void put_in_order(std::vector<Finding>& findings) {
     if (cause != findings.end()) std::rotate(findings.begin(), cause, cause + 1);
 }
 
-void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
-                       std::vector<Exemption>& list) {
+Exemption exemption_for(const Finding& finding, const raft::JudgeRow& row) {
     const bool has_failed = finding.verdict != Verdict::vacuous;
     const std::string id(has_failed ? row.exemption : "step.no_effect");
     const int line = finding.where.line;
@@ -139,89 +172,119 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
                                         : fmt::format("that line {} had no effect", line);
     const std::string of_server =
         finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
-    list.push_back({id, line == 0 ? finding.id + of_server : what, std::string(row.reason)});
+    return {id, line == 0 ? finding.id + of_server : what, std::string(row.reason)};
+}
+
+// Turns the failure of a step into the finding that the step isn't applicable to this Raft.
+Finding as_inapplicable(Finding finding, std::string_view reason) {
+    if (finding.where.line != 0)
+        finding.sentence = fmt::format("line {}: {}", finding.where.line, finding.sentence);
+    finding.sentence = fmt::format("not applicable, because {}: {}", reason, finding.sentence);
+    finding.verdict = Verdict::vacuous;
+    finding.id = inapplicable_step;
+    finding.kind = finding_kind(finding.id);
+    finding.aliases = {.signature = finding.id};
+    return finding;
+}
+
+// Enters each report into a result, in the place that the judge's table gives it.
+struct ApplyTable {
+    const Judge& judge;
+    RunResult& result;
+
+    void operator()(const Exemption& exemption) const { result.exemptions.push_back(exemption); }
+    void operator()(const RunWarning& warning) const { result.warnings.push_back(warning); }
+
+    // Advice after the first broken property is dropped, because it would only describe the same
+    // damage.
+    void operator()(const raft::Findings* violations) const {
+        result.findings.append_range(findings_of(*violations));
+        const raft::Violation* harm = violations->first_property();
+        for (const raft::Violation& advice : violations->advice())
+            if (harm == nullptr || advice.event < harm->event)
+                result.set_aside.push_back({finding_of(advice), Ruling::advice});
+        for (const raft::ExcusedViolation& excused : violations->excused())
+            result.set_aside.push_back(
+                {finding_of(excused.violation),
+                 excused.is_consequence ? Ruling::consequence : Ruling::known, excused.word,
+                 excused.names});
+    }
+
+    // Without a row for its ID and facts, the finding fails the run. A row can drop it, or turn it
+    // into a warning, an exemption, advice, or a step that isn't applicable to this Raft.
+    void operator()(Finding finding) const {
+        if (!judge.is_strict) finding.facts.add(raft::FindingFact::not_strict);
+        const raft::JudgeRow* row = row_for(finding.id, finding.facts, judge.traits);
+        if (row == nullptr) return result.findings.push_back(std::move(finding));
+        switch (row->ruling) {
+            case raft::Ruling::lawful:
+                return;
+            case raft::Ruling::warning:
+                return result.warnings.push_back(
+                    {fmt::format("{}: {}", row->reason, finding.sentence)});
+            case raft::Ruling::exempt:
+                return result.exemptions.push_back(exemption_for(finding, *row));
+            case raft::Ruling::not_applicable:
+                result.exemptions.push_back(exemption_for(finding, *row));
+                return result.findings.push_back(as_inapplicable(std::move(finding), row->reason));
+            case raft::Ruling::blameless:  // it fails the run, although the Raft isn't to blame
+                return result.findings.push_back(std::move(finding));
+            case raft::Ruling::advice:
+                finding.sentence += fmt::format(". That is advice, because {}", row->reason);
+                [[fallthrough]];
+            case raft::Ruling::waste:
+                finding.gravity = raft::Gravity::advice;
+                if (judge.fails_on_advice()) return result.findings.push_back(std::move(finding));
+                return result.set_aside.push_back({std::move(finding), Ruling::advice});
+        }
+    }
+};
+
+RunResult apply_table(const Judge& judge, const Reports& reports) {
+    RunResult result;
+    for (const Report& report : reports) std::visit(ApplyTable{judge, result}, report);
+    return result;
+}
+
+// If the simulated disk has lost data in a way that only POSIX allows, but neither ext4 nor XFS,
+// the table gets each later failure again with that fact, because it may then count less.
+void allow_for_posix_loss(const Judge& judge, const RunContext& context, RunResult& result) {
+    if (context.first_posix_loss == 0) return;
+    for (Finding& finding : std::exchange(result.findings, {})) {
+        // The loss can't excuse an earlier finding, and needn't excuse advice, or a finding without
+        // a gravity, which says nothing against the Raft.
+        if (finding.event < context.first_posix_loss || gravity_of(finding).empty() ||
+            finding.gravity == raft::Gravity::advice) {
+            result.findings.push_back(std::move(finding));
+            continue;
+        }
+        // The table may continue the sentence, and then adds a period of its own.
+        if (finding.sentence.ends_with('.')) finding.sentence.pop_back();
+        finding.facts.add(raft::FindingFact::after_posix_loss);
+        ApplyTable{judge, result}(std::move(finding));
+    }
+    // The Raft's failure is excused, but the steps after it have never run.
+    if (result.findings.empty() && context.has_raft_stopped)
+        result.exemptions.push_back({id_of(ExemptionKind::rest_of_run), "the rest of the run",
+                                     "a loss that only POSIX allows ended it"});
 }
 
 }  // namespace
 
-// Advice after the first broken property is dropped, because it would only describe the same
-// damage.
-void add_violations(const raft::Findings& violations, RunResult& result) {
-    for (Finding& finding : findings_of(violations)) result.findings.push_back(std::move(finding));
-    const raft::Violation* harm = violations.first_property();
-    for (const raft::Violation& advice : violations.advice())
-        if (harm == nullptr || advice.event < harm->event)
-            result.advice.push_back(finding_of(advice));
-    for (const raft::ExcusedViolation& excused : violations.excused())
-        result.excused.push_back(
-            {finding_of(excused.violation), excused.word, excused.is_consequence});
-    result.known = violations.ignored();
-}
-
-// Adds a finding to the result in the way that the judge's table rules for its ID and facts.
-// Without a row, the finding fails the run. A row can drop it, or turn it into a warning, an
-// exemption, advice, or a step that isn't applicable to this Raft.
-void Judge::admit(Finding finding, RunResult& result) const {
-    using enum raft::Ruling;
-    if (!is_strict) finding.facts.add(raft::FindingFact::not_strict);
-    const raft::JudgeRow* row = row_for(finding.id, finding.facts, traits);
-    if (row == nullptr) return result.findings.push_back(std::move(finding));
-    switch (row->ruling) {
-        case lawful:
-            return;
-        case warning:
-            return result.warnings.push_back(
-                {fmt::format("{}: {}", row->reason, finding.sentence)});
-        case exempt:
-            return name_in_exemption(finding, *row, result.exemptions);
-        case not_applicable:
-            name_in_exemption(finding, *row, result.exemptions);
-            if (finding.where.line != 0)
-                finding.sentence = fmt::format("line {}: {}", finding.where.line, finding.sentence);
-            finding.sentence =
-                fmt::format("not applicable, because {}: {}", row->reason, finding.sentence);
-            finding.verdict = Verdict::vacuous;
-            finding.id = inapplicable_step;
-            finding.kind = finding_kind(finding.id);
-            finding.aliases = {.signature = finding.id};
-            return result.findings.push_back(std::move(finding));
-        case blameless:
-            // It fails the run, although the Raft isn't to blame.
-            return result.findings.push_back(std::move(finding));
-        case advice:
-            finding.sentence += fmt::format(". That is advice, because {}", row->reason);
-            [[fallthrough]];
-        case waste:
-            finding.gravity = raft::Gravity::advice;
-            return (fails_on_advice() ? result.findings : result.advice)
-                .push_back(std::move(finding));
-    }
-}
-
-void Judge::conclude(RunResult& result) const {
-    const bool had_findings = !result.findings.empty();
-    put_in_order(result.findings);
-    excuse_named(result, known, result.findings);
-    excuse_named(result, known, result.advice);
-    list_known(result);
-    if (result.verdict == Verdict::interrupted) return;
-    if (!result.findings.empty())
-        result.verdict = result.findings.front().verdict;
-    else if (had_findings)
-        result.verdict = Verdict::passed;
-}
-
-void Judge::conclude(RunResult& result, const raft::Findings& violations,
-                     const KnownCauseLookup& cause_of) const {
+RunResult Judge::rule(const Reports& reports, const RunContext& context) const {
+    RunResult result = apply_table(*this, reports);
+    for (Finding& failure : result.findings) context.add_circumstances(failure);
+    allow_for_posix_loss(*this, context, result);
     rank(result.findings);
-    excuse_named(result, known, result.findings);
-    std::erase_if(result.findings, [&](const Finding& finding) {
-        const std::string word = known_cause_of(finding, result, violations, cause_of);
-        if (!word.empty())
-            result.excused.push_back({.finding = finding, .word = word, .is_consequence = true});
-        return !word.empty();
-    });
-    conclude(result);
+    // Only a finding that is already excused can be the cause of another.
+    excuse_named(result, known);
+    excuse_consequences(result, context);
+    ignore_known(result, known);
+    return result;
+}
+
+std::vector<Finding> Judge::failures_in(const Reports& reports) const {
+    return apply_table(*this, reports).findings;
 }
 
 bool Judge::knows(const Finding& finding) const {
@@ -239,7 +302,16 @@ bool Judge::suspects_known_stall(const Finding& timeout, const raft::SafetyCheck
 }
 
 void ignore_known(RunResult& result, const std::set<std::string>& known) {
-    Judge{known}.conclude(result);
+    const bool had_findings = !result.findings.empty();
+    put_in_order(result.findings);
+    excuse_named(result, known);
+    excuse_advice(result, known);
+    list_known(result);
+    if (result.verdict == Verdict::interrupted) return;
+    if (!result.findings.empty())
+        result.verdict = result.findings.front().verdict;
+    else if (had_findings)
+        result.verdict = Verdict::passed;
 }
 
 bool is_inconclusive(const RunResult& result) {
@@ -251,8 +323,6 @@ bool is_inconclusive(const RunResult& result) {
 bool was_ended_by_known(const RunResult& result) {
     return !result.findings.empty() && result.findings.front().kind.is(Family::ended_by_known);
 }
-
-// Compares a run with the `must violate` line of its scenario.
 
 // Compares a run with the `must violate` line of its scenario, which names a check, a verdict, or
 // an ID. Returns `expected` if that was violated first. Returns `inconclusive` if nothing was
@@ -297,6 +367,24 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
 
 bool was_interrupted(const RunResult& result) {
     return std::ranges::contains(result.findings, Verdict::interrupted, &Finding::verdict);
+}
+
+std::vector<Finding> RunResult::advice() const {
+    std::vector<Finding> advice;
+    for (const RuledFinding& ruled : set_aside)
+        if (ruled.ruling == Ruling::advice) advice.push_back(ruled.finding);
+    return advice;
+}
+
+std::set<std::string> RunResult::known_words() const {
+    std::set<std::string> words;
+    for (const RuledFinding& ruled : set_aside) words.insert_range(ruled.names);
+    return words;
+}
+
+void RunResult::fail_only_by(Finding finding) {
+    verdict = finding.verdict;
+    findings = {std::move(finding)};
 }
 
 DEFINE_SPECIAL_MEMBERS(RunResult);

@@ -5,6 +5,8 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <variant>
+#include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "raft/invariants/judge/table.hpp"
@@ -13,8 +15,22 @@
 
 namespace whitewater::scenarios {
 
-// A function that returns the --known entry which explains an effect, such as a stall, or "".
-using KnownCauseLookup = std::function<std::string(raft::Symptom)>;
+// Something that an observer tells the judge. The safety checkers report their violations together,
+// and have already consulted the judge's table about each.
+using Report = std::variant<Finding, const raft::Findings*, Exemption, RunWarning>;
+// The result lists its advice, exemptions, and warnings in the order of their reports.
+using Reports = std::vector<Report>;
+
+// What the judge needs to know about a run as a whole.
+struct RunContext {
+    std::vector<raft::ExcusedViolation> known_violations{};
+    // Returns the word of --known that explains an effect, such as a stall, or "".
+    std::function<std::string(raft::Symptom)> known_cause_of = [](raft::Symptom) { return ""; };
+    // Adds to a failure what came before it, such as damage to a file.
+    std::function<void(Finding&)> add_circumstances = [](Finding&) {};
+    sim::Seq first_posix_loss = 0;  // a loss that neither ext4 nor XFS can have; 0: none
+    bool has_raft_stopped = false;  // the Raft's own failure has ended the run
+};
 
 // How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a
 // stall if the Raft may back off.
@@ -30,14 +46,11 @@ struct Judge {
     bool is_strict = false;
     raft::Traits traits{};
 
-    // Adds a finding to the result: as a failure, as advice, as a warning, or as a note that it
-    // doesn't count.
-    void admit(Finding finding, RunResult& result) const;
-    // Sets the known findings aside, and sets the verdict. It may be called again after admit().
-    void conclude(RunResult& result) const;
-    // Sets the known findings and those that follow from them aside, and sets the verdict.
-    void conclude(RunResult& result, const raft::Findings& violations,
-                  const KnownCauseLookup& cause_of) const;
+    // Rules on all findings of a run, and returns its result without the statistics.
+    RunResult rule(const Reports& reports, const RunContext& context = {}) const;
+    // Returns the findings that fail the run by the table alone, whether or not they are known, in
+    // the order of their reports. They tell a run whether it can go on.
+    std::vector<Finding> failures_in(const Reports& reports) const;
 
     // Copies these settings to a cluster's checkers. Our Raft's self-check (`audit`) gives only
     // advice, so this switches it off unless advice fails a run.
@@ -58,9 +71,6 @@ struct Judge {
     // liveness phase is known. If the phase then fails in that way, the timeout follows from it.
     bool suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const;
 };
-
-// Adds the safety checkers' findings to the result. They have already decided which ones count.
-void add_violations(const raft::Findings& violations, RunResult& result);
 
 // If a step may have failed for lack of a feature, the run has neither failed nor passed. It is
 // vacuous, and its finding has this ID.

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string>
 #include <vector>
@@ -41,39 +42,57 @@ struct RunFigures {
     std::uint64_t fairness = 0;
 };
 
-// A finding that doesn't count.
-struct ExcusedFinding {
-    Finding finding;              // the first with its ID
-    std::string word;             // of RunOptions::known
-    bool is_consequence = false;  // the word doesn't name it, but something that it follows from
+// Why a finding doesn't fail its run.
+enum class Ruling : std::uint8_t {
+    advice,       // it is lighter than what fails a run
+    known,        // --known names it
+    consequence,  // --known names something that it follows from
 };
 
+struct RuledFinding {
+    Finding finding;  // the first with its ID
+    Ruling ruling{};
+    std::string word{};             // the word of --known under which it is listed; advice has none
+    std::set<std::string> names{};  // all words of --known that name it
+
+    bool is_excused() const { return ruling != Ruling::advice; }
+    bool is_consequence() const { return ruling == Ruling::consequence; }
+};
+
+// Judge::rule() makes this from the reports of a run's observers. A finding is either in `findings`
+// or in `set_aside`, so code that looks for failures can't mistake an excused one for them.
 struct RunResult {
     DECLARE_SPECIAL_MEMBERS(RunResult);
 
     std::uint64_t seed = 0;
     std::string raft;  // as in RunOptions
     Verdict verdict = Verdict::passed;
-    std::vector<Finding> findings;  // most important first; the first one sets the verdict
+    std::vector<Finding> findings;  // those that fail the run; the first one sets the verdict
+    std::vector<RuledFinding> set_aside{};
+    // What wasn't checked or demanded, and why. Most of these never had a finding, such as a check
+    // that lacked evidence, or more time for a recovery.
+    std::vector<Exemption> exemptions{};
     std::vector<RunWarning> warnings;
-    std::set<std::string> known;  // the words of RunOptions::known that excused something
-    std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
-    std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
     RunFigures figures;
-    // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.
-    std::vector<Exemption> exemptions{};
-    std::vector<Finding> advice{};  // the first of each ID, unless it failed the run
-    std::vector<ExcusedFinding> excused{};
     // The output of the Raft under test during a run with a finding. Only workers capture it.
     std::string standard_error{};
     // If something didn't happen in time: where the threads of another Raft wait. See stacks_of().
     std::string stacks{};
+
+    std::vector<Finding> advice() const;
+    // Returns a view of the known findings and their consequences.
+    auto excused() const { return std::views::filter(set_aside, &RuledFinding::is_excused); }
+    // Returns the words of --known that excused something.
+    std::set<std::string> known_words() const;
+
+    // Makes this the only finding that fails the run, with its verdict.
+    void fail_only_by(Finding finding);
 };
 
-// Removes the findings that `known` excuses, notes its words in `result.known`, and names the
-// verdict again. run() does this; call it for results that no run returned, such as that of a
-// crash.
+// Ranks the findings, sets aside those that `known` names, and sets the verdict. Judge::rule() ends
+// with this. Call it again after adding a finding that no observer could report, such as the death
+// of the run's process.
 void ignore_known(RunResult& result, const std::set<std::string>& known);
 
 // If a known finding cuts a run short, the run has neither failed nor passed. It is vacuous, and

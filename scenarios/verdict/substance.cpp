@@ -129,7 +129,7 @@ std::string coverage_line(const Tally& tally) {
     for (std::size_t i = 0; i < raft::check_count; ++i) {
         if (tally.checked->test(i)) continue;
         const std::string_view name = raft::check_names()[i];
-        const bool is_skipped = tally.exemptions.contains(fmt::format("not_checked.{}", name));
+        const bool is_skipped = tally.exempt(ExemptionKind::not_checked, name) != nullptr;
         (is_skipped ? skipped : idle).push_back(name);
     }
     std::vector<std::string_view> unproven;

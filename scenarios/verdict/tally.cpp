@@ -61,8 +61,8 @@ std::string consequence_lines(const std::map<std::string, Group<Exemption>>& gro
     std::vector<std::string> findings;
     // The lowest run in which the known finding led to another; nullopt if it only ended runs.
     std::optional<RunId> first;
-    for (const auto& [id, group] : groups) {
-        if (id == rest_of_run) {
+    for (const Group<Exemption>& group : std::views::values(groups)) {
+        if (group.example.is(ExemptionKind::rest_of_run)) {
             text += printable(fmt::format("  it ended {}, first with {}", run_count(group.runs),
                                           name_of(group.first))) +
                     "\n";
@@ -79,7 +79,7 @@ std::string consequence_lines(const std::map<std::string, Group<Exemption>>& gro
 
 bool is_alike(const Group<Exemption>& a, const Group<Exemption>& b) {
     return a.runs == b.runs && a.first == b.first && a.example.reason == b.example.reason &&
-           !a.example.id.starts_with("known.");
+           !a.example.is(ExemptionKind::known);
 }
 
 }  // namespace
@@ -99,7 +99,7 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
         auto& groups = exemption.under.empty() ? exemptions : consequences[exemption.under];
         join(groups[exemption.id], exemption, run);
     }
-    for (const Finding& finding : result.advice) join(advice[finding.id], finding, run);
+    for (const Finding& finding : result.advice()) join(advice[finding.id], finding, run);
     add_figures(result, *this);
     if (is_inconclusive(result)) {
         ++(was_ended_by_known(result) ? ended : inapplicable);
@@ -107,7 +107,9 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     }
     if (result.verdict == Verdict::passed) {
         // A run that passes only because it is exempt has tested nothing, so it isn't counted.
-        if (!counted.contains(vacuous_run) && !counted.contains(not_applicable)) ++passed;
+        if (find_exemption(result.exemptions, ExemptionKind::vacuous_run) == nullptr &&
+            find_exemption(result.exemptions, ExemptionKind::inapplicable_scenario) == nullptr)
+            ++passed;
         return false;
     }
     const Finding& finding = result.findings.front();
@@ -116,6 +118,11 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     if (failed++ == 0 || outranks(finding, worst.example)) worst = {};
     if (worst.runs == 0 || !outranks(worst.example, finding)) join(worst, finding, run);
     return join(failures[finding.id], finding, run);
+}
+
+const Group<Exemption>* Tally::exempt(ExemptionKind kind, std::string_view subject) const {
+    const auto found = exemptions.find(id_of(kind, subject));
+    return found == exemptions.end() ? nullptr : &found->second;
 }
 
 // Returns the summary's lines about what didn't count: for each exemption, how many runs had it,

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/verdict/run_result.hpp"
@@ -63,17 +64,13 @@ struct Tally {
     // Counts a run. Returns true if it failed, and has the lowest seed so far among those with its
     // ID.
     bool add(const RunResult& result, std::size_t scenario = 0);
+    // Returns the runs with such an exemption, or null if there are none.
+    const Group<Exemption>* exempt(ExemptionKind kind, std::string_view subject = {}) const;
 };
 
 // Returns a line for each kind of thing that didn't count: in how many runs, and why in the first.
 // Kinds with the same runs and reason share a line. A known finding's consequences are under it.
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of);
-
-// The IDs of three reasons why a run doesn't count as failed: its violation was expected, it tested
-// nothing, or its scenario doesn't fit the Raft. Only a summary of many runs adds them.
-inline constexpr const char* expected_violation = "must.expected";
-inline constexpr const char* vacuous_run = "vacuous.run";
-inline constexpr const char* not_applicable = "not_applicable.scenario";
 
 // Lets a run pass that shows what the scenario's `must violate` expects or allows, and notes that
 // in the result. Changes nothing if there is no such line.

@@ -20,15 +20,21 @@ std::optional<Exemption> exemption_for(const sim::LostDisks& lost, const kv::Mem
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
     if (!lost.rotten.is_empty()) causes.push_back("corrupt log: " + names_of(lost.rotten));
-    return Exemption{"void.lost_disks", void_checks,
+    return Exemption{id_of(ExemptionKind::lost_disks), void_checks,
                      fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "))};
 }
 
-std::optional<Exemption> exemption_of(const kv::Cluster& cluster) {
+}  // namespace
+
+bool has_intact_majority(const kv::Cluster& cluster) {
+    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
+}
+
+std::optional<Exemption> void_exemption(const kv::Cluster& cluster) {
     return exemption_for(cluster.world().lost_disks(), cluster.membership());
 }
 
-std::optional<Exemption> exemption_of(const sim::Trace& trace) {
+std::optional<Exemption> void_exemption(const sim::Trace& trace) {
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
@@ -50,28 +56,6 @@ std::optional<Exemption> exemption_of(const sim::Trace& trace) {
             for (const NodeId id : on->nodes) lost.remove(id);
     }
     return exemption_for(lost, members);
-}
-
-}  // namespace
-
-bool has_intact_majority(const kv::Cluster& cluster) {
-    return cluster.membership().is_met_by(intact_despite(cluster.world().lost_disks()));
-}
-
-std::string void_reason(const kv::Cluster& cluster) {
-    return exemption_of(cluster).value_or(Exemption{}).reason;
-}
-
-std::string void_reason(const sim::Trace& trace) {
-    return exemption_of(trace).value_or(Exemption{}).reason;
-}
-
-void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list) {
-    if (const auto exemption = exemption_of(cluster)) list.push_back(*exemption);
-}
-
-void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list) {
-    if (const auto exemption = exemption_of(trace)) list.push_back(*exemption);
 }
 
 }  // namespace whitewater::scenarios

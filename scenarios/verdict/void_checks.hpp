@@ -1,8 +1,8 @@
 // The checks that mean nothing once too many servers have lost their disks.
 #pragma once
 
-#include <string>
-#include <vector>
+#include <optional>
+
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "sim/trace/trace.hpp"
@@ -16,12 +16,8 @@ inline constexpr const char* void_checks = "durability and recovery";
 // Returns true if a liveness phase makes sense. Its checks can still turn out to be void.
 bool has_intact_majority(const kv::Cluster& cluster);
 
-// Return why these checks are void, or "" if they aren't. A run and its trace give the same text.
-std::string void_reason(const kv::Cluster& cluster);
-std::string void_reason(const sim::Trace& trace);
-
-// Adds the exemption of these checks if they are void.
-void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list);
-void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list);
+// Return the exemption of these checks if they are void. A run and its trace give the same one.
+std::optional<Exemption> void_exemption(const kv::Cluster& cluster);
+std::optional<Exemption> void_exemption(const sim::Trace& trace);
 
 }  // namespace whitewater::scenarios

@@ -51,7 +51,7 @@ Seen search(std::vector<Scenario> all, const std::string& check, Seen expected =
             const RunResult result = run(scenario);
             for (const Finding& finding : result.findings)
                 if (is_harm_or_hazard(finding, check)) return Seen::failure;
-            for (const Finding& advice : result.advice)
+            for (const Finding& advice : result.advice())
                 if (advice.name() == check || name_of(advice.verdict) == check) seen = Seen::advice;
         }
     }

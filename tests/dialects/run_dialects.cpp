@@ -61,7 +61,7 @@ int search_bug(std::uint64_t first, std::uint64_t last, const std::vector<std::s
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         const scenarios::RunResult result = duties.run(prepare(seed, words));
         std::vector<std::string> alarms = duties.alarms();
-        for (const scenarios::Finding& advice : result.advice) alarms.push_back(advice.id);
+        for (const scenarios::Finding& advice : result.advice()) alarms.push_back(advice.id);
         if (result.verdict != scenarios::Verdict::passed) alarms = {result.findings.front().id};
         if (alarms.empty()) continue;
         fmt::print("{} runs: {}\n", seed - first + 1, alarms.front());

@@ -81,8 +81,8 @@ void Findings::add(Check check, Violation violation) {
     violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
     violation.gravity = std::max(violation.gravity, check_row(check).gravity);
     if (std::string word = word_for(violation); !word.empty()) {
-        ignored_.merge(excuses_for(violation.id, violation.signature, known_));
-        return excuse({std::move(violation), std::move(word)});
+        std::set<std::string> names = excuses_for(violation.id, violation.signature, known_);
+        return excuse({std::move(violation), std::move(word), false, std::move(names)});
     }
     if (std::string word = harm_behind(violation, excused_); !word.empty())
         return excuse({std::move(violation), std::move(word), true});
@@ -132,6 +132,7 @@ void Findings::excuse(ExcusedViolation added) {
         return each.violation.id == added.violation.id && each.word == added.word &&
                each.violation.gravity == added.violation.gravity;
     });
+    if (same != excused_.end()) same->names.merge(added.names);
     ExcusedViolation& kept =
         same == excused_.end() ? excused_.emplace_back(std::move(added)) : *same;
     for (const NodeId id : involved) kept.servers.insert(id);

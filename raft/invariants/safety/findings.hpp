@@ -44,8 +44,9 @@ struct Violation {
 struct ExcusedViolation {
     Violation violation;  // the first
     std::string word;
-    bool is_consequence = false;  // the word doesn't name it, but something that it follows from
-    NodeSet servers{};            // that were involved in any of them
+    bool is_consequence = false;    // the word doesn't name it, but something that it follows from
+    std::set<std::string> names{};  // all known words that name any of them
+    NodeSet servers{};              // that were involved in any of them
 };
 
 // Returns a violation that has its names and its sentence.
@@ -97,8 +98,6 @@ class Findings {
                              const std::function<std::string(const Violation&)>& hazard_behind);
     // Returns the known violations and their consequences, in the order in which they were found.
     const std::vector<ExcusedViolation>& excused() const { return excused_; }
-    // Returns the words that excused a violation.
-    const std::set<std::string>& ignored() const { return ignored_; }
 
     // Skips the checks that need this evidence, from now on.
     void skip_without(Evidence evidence);
@@ -133,7 +132,6 @@ class Findings {
 
     std::set<std::string> known_;
     std::vector<ExcusedViolation> excused_;
-    std::set<std::string> ignored_;
     Gravity lightest_failure_ = Gravity::advice;
     std::vector<Violation> kept_;
     std::vector<Violation> advice_;

@@ -78,7 +78,8 @@ std::vector<scenarios::Exemption> keep_runnable_by_our_raft(
     std::erase_if(files, [&left_out](const scenarios::Scenario& scenario) {
         const std::string reason = obstacle_for_our_raft(scenario);
         if (reason.empty()) return false;
-        left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
+        left_out.push_back(
+            {id_of(scenarios::ExemptionKind::inapplicable_scenario), scenario.source.file, reason});
         return true;
     });
     return left_out;

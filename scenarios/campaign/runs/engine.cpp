@@ -65,7 +65,7 @@ ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario,
         answer.ingredients =
             recover_lost_findings(scenario, attempt_options,
                                   {0, scenario.setup.seed, options.is_interrupted}, answer.result);
-        judge_for(attempt_options).conclude(answer.result);
+        ignore_known(answer.result, attempt_options.known);
         return answer;
     };
     return run_and_separate_failures(attempt, run_options(options), reach);

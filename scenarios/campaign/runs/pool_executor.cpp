@@ -80,7 +80,7 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
         if (outcome->death) {
             recover_lost_findings(scenarios[outcome->seed], task.options,
                                   {0, result.seed, options_.is_interrupted}, result);
-            judge_for(task.options).conclude(result);
+            ignore_known(result, task.options.known);
         }
         count(result);
         if (!next(result) || is_interrupted()) return;

@@ -90,7 +90,7 @@ std::optional<Finding> unexpected_end(const workers::Outcome& repetition,
     // The ID of a crash may quote the last line of the log, which only a recorded run writes.
     const auto is_alike = [&end](const Finding& finding) { return finding.name() == end.name(); };
     bool original_had_it = std::ranges::any_of(original.findings, is_alike);
-    for (const scenarios::ExcusedFinding& excused : original.excused)
+    for (const scenarios::RuledFinding& excused : original.excused())
         original_had_it |= is_alike(excused.finding);
     if (original_had_it && repeated.figures.steps >= original.figures.steps) return std::nullopt;
     return end;

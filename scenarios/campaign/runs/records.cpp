@@ -96,7 +96,7 @@ void write_run_coverage(const scenarios::RunResult& result, Json& json) {
     if (!figures.asked.empty()) json["fairness"] = figures.fairness;
     if (!figures.worked.empty()) json["worked"] = figures.worked;
     if (!figures.omitted.empty()) json["omitted"] = figures.omitted;
-    for (const scenarios::Finding& advice : result.advice)
+    for (const scenarios::Finding& advice : result.advice())
         json["advice"].push_back({{"id", advice.id}, {"sentence", advice.sentence}});
 }
 
@@ -110,7 +110,8 @@ void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     if (json.contains("worked")) json["worked"].get_to(figures.worked);
     if (json.contains("omitted")) json["omitted"].get_to(figures.omitted);
     for (const Json& saved : json.value("advice", Json::array())) {
-        scenarios::Finding& advice = result.advice.emplace_back();
+        scenarios::Finding& advice =
+            result.set_aside.emplace_back(scenarios::Finding{}, scenarios::Ruling::advice).finding;
         saved.at("id").get_to(advice.id);
         advice.kind = scenarios::finding_kind(advice.id);
         saved.at("sentence").get_to(advice.sentence);
@@ -253,7 +254,7 @@ std::string to_json(const RunRecord& record) {
         for (const auto& failed : record.failures)
             json["failures"].push_back(json_of_failure(failed));
     if (record.passes_if_ignored) json["passes_behind"] = true;
-    if (!result.known.empty()) json["known"] = true;
+    if (!result.excused().empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
     json["committed"] = result.figures.committed;

@@ -27,8 +27,8 @@ inline auto fields_of(scenarios::Finding& finding) {
                     finding.entries, finding.events, finding.operations);
 }
 
-inline auto fields_of(scenarios::ExcusedFinding& excused) {
-    return std::tie(excused.finding, excused.word, excused.is_consequence);
+inline auto fields_of(scenarios::RuledFinding& ruled) {
+    return std::tie(ruled.finding, ruled.ruling, ruled.word, ruled.names);
 }
 
 inline auto fields_of(scenarios::Exemption& exemption) {
@@ -48,9 +48,9 @@ inline auto fields_of(scenarios::RunFigures& figures) {
 }
 
 inline auto fields_of(scenarios::RunResult& result) {
-    return std::tie(result.seed, result.verdict, result.findings, result.warnings, result.known,
-                    result.skipped, result.void_reason, result.fingerprint, result.figures,
-                    result.exemptions, result.advice, result.excused, result.stacks);
+    return std::tie(result.seed, result.verdict, result.findings, result.set_aside,
+                    result.exemptions, result.warnings, result.fingerprint, result.figures,
+                    result.stacks);
 }
 
 inline auto fields_of(scenarios::FailedRun& failed) {

@@ -166,7 +166,7 @@ bool is_failed_step(const scenarios::Finding& finding) {
 // Returns true if the run had harm, such as a lost write, that was tolerated and didn't fail it.
 // The rest of such a run proves nothing.
 bool has_excused_harm(const RunResult& result) {
-    return std::ranges::any_of(result.excused, [](const auto& each) {
+    return std::ranges::any_of(result.excused(), [](const auto& each) {
         return each.finding.gravity == raft::Gravity::harm;
     });
 }
@@ -350,10 +350,9 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     // Count the run's wasted work only if it passed. Another Raft's known findings don't prevent
     // that, unless one is harm, such as a lost write. Otherwise, a frequent known finding would
     // hide needless work.
-    const bool has_only_hazards =
-        options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
+    const bool has_only_hazards = options_.guest != nullptr && !has_excused_harm(result);
     if ((result.verdict == Verdict::passed || record.passes_if_ignored) &&
-        (result.known.empty() || has_only_hazards))
+        (result.excused().empty() || has_only_hazards))
         record.counts = read_value<scenarios::BudgetCounts>(reader);
     return record;
 }

@@ -31,8 +31,7 @@ namespace {
 RunResult result_with(const scenarios::Finding& finding, std::uint64_t seed) {
     RunResult result;
     result.seed = seed;
-    result.verdict = finding.verdict;
-    result.findings = {finding};
+    result.fail_only_by(finding);
     return result;
 }
 
@@ -61,7 +60,7 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
     if (options.recording != nullptr && options.trace != nullptr)
         scenarios::set_findings(*options.trace, {finding});
     RunResult result = result_with(finding, options.seed);
-    judge_for(options).conclude(result);
+    ignore_known(result, options.known);
     return result;
 }
 
@@ -136,13 +135,10 @@ ScenarioAnswer run_and_separate_failures(const Attempt& attempt, const RunOption
         repeat_options.max_events = std::min(repeat_options.max_events, events);
         last_repetition = attempt(repeat_options);
         // We marked these IDs as known only for this repetition, so the summary must not list them.
-        std::erase_if(
-            last_repetition->result.exemptions, [&known](const scenarios::Exemption& exemption) {
-                // An exemption that follows from another one goes with that one, which `under`
-                // names.
-                const std::string& id = exemption.under.empty() ? exemption.id : exemption.under;
-                return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
-            });
+        std::erase_if(last_repetition->result.exemptions,
+                      [&known](const scenarios::Exemption& exemption) {
+                          return known.contains(exemption.known_word());
+                      });
         return scenarios::ObservedRun{last_repetition->result, last_repetition->ingredients};
     };
     answer.failures = failures_in({answer.result, answer.ingredients}, repeat, reach);
@@ -218,7 +214,7 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
     // wrong step, which `raft audit on` reports, before a broken rule of Raft.
     if (!outcome.death) return answer;
     recover_lost_findings(scenarios[assignment.scenario], task.options, assignment, answer.result);
-    judge_for(task.options).conclude(answer.result);
+    ignore_known(answer.result, task.options.known);
     return answer;
 }
 
@@ -335,7 +331,7 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
     // A Raft that isn't deterministic may go another way, and then the repetition tells nothing.
     if (repetition.death || (ends_earlier && repeated.findings.empty())) return {};
     const bool shows_more_than_death =
-        ends_earlier || !repeated.excused.empty() || repeated.findings.size() > 1;
+        ends_earlier || !repeated.excused().empty() || repeated.findings.size() > 1;
     if (shows_more_than_death) {
         // Keep the original output, because only the worker that died has printed why.
         repeated.raft = result.raft;
@@ -363,7 +359,7 @@ void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
                     "    after other seeds: {}\n    alone: {}",
                     outcome_of(result),
                     ends_the_same ? "the same, after other events" : outcome_of(alone))));
-    judge_for(task.options).conclude(result);
+    ignore_known(result, task.options.known);
 }
 
 bool depends_on_earlier_runs(const RunResult& result) {

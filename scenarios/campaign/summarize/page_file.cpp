@@ -108,9 +108,9 @@ CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
         const raft::CheckRow& row = raft::check_row(static_cast<raft::Check>(i));
         CampaignPage::Item item{std::string(row.name), std::string(row.meaning)};
         const bool is_checked = tally.checked->test(i);
-        const auto skipped = tally.exemptions.find("not_checked." + item.name);
-        if (!is_checked && skipped != tally.exemptions.end()) {
-            const scenarios::Exemption& exemption = skipped->second.example;
+        const auto* skipped = tally.exempt(scenarios::ExemptionKind::not_checked, item.name);
+        if (!is_checked && skipped != nullptr) {
+            const scenarios::Exemption& exemption = skipped->example;
             item.remark = "skipped, because " + exemption.reason;
             if (!exemption.remedy.empty()) item.remark += "; to check it, " + exemption.remedy;
         }
@@ -190,7 +190,7 @@ void add_findings(const Digest& digest, CampaignPage& page) {
         page.findings.push_back({advice, remark.id, remark.sentence, remark.runs,
                                  "first with " + remark.first_run, remark.command});
     for (const ListedRemark& remark : digest.exemptions)
-        if (remark.runs > 0 && !remark.id.starts_with("not_checked."))
+        if (remark.runs > 0 && !is_of_kind(remark.id, scenarios::ExemptionKind::not_checked))
             page.exemptions.push_back(
                 {remark.id, fmt::format("{}, first with {}: {}", counted(remark.runs, "run"),
                                         remark.first_run, remark.sentence)});

@@ -120,12 +120,11 @@ scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
 // Returns a finding or advice for each exceeded limit on wasted work, such as needless elections.
 // One that is marked as known is only noted.
 RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
-    RunResult result;
+    scenarios::Reports reports;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
         if (is_judged(i) && (budgets_[i].*is_exceeded)(all_budgets()[i]))
-            judge().admit(finding_of_budget(i), result);
-    judge().conclude(result);
-    return result;
+            reports.emplace_back(finding_of_budget(i));
+    return judge().rule(reports);
 }
 
 bool Summary::is_far_over_a_budget() const {
@@ -148,7 +147,7 @@ RunResult Summary::judge_whole_campaign() const {
     const RunResult vacuity = judge_vacuity(total_, plan_.options.known);
     result.findings.append_range(vacuity.findings);
     result.exemptions.append_range(vacuity.exemptions);
-    result.known.insert_range(vacuity.known);
+    result.set_aside.append_range(vacuity.set_aside);
     return result;
 }
 
@@ -166,17 +165,14 @@ void Summary::judge_scenarios(std::vector<ListedFailure>& problems) const {
             problems.push_back(
                 problem_of(i, make_finding(Verdict::undecided, "campaign.never_ran",
                                            "it never ran; give the search more time or seeds")));
-        const auto found = tally.exemptions.find(scenarios::vacuous_run);
-        const bool is_always_vacuous =
-            found != tally.exemptions.end() && found->second.runs >= tally.runs;
-        if (!is_always_vacuous) continue;
-        const auto& vacuous = found->second;
+        const auto* vacuous = tally.exempt(scenarios::ExemptionKind::vacuous_run);
+        if (vacuous == nullptr || vacuous->runs < tally.runs) continue;
         const std::string sentence =
             fmt::format("no run exercised everything that the scenario asks for; with seed {}: {}",
-                        vacuous.first.seed, vacuous.example.reason);
+                        vacuous->first.seed, vacuous->example.reason);
         problems.push_back(
             problem_of(i, make_finding(Verdict::vacuous, "campaign.always_vacuous", sentence),
-                       command_to_repeat(plan_, vacuous.first)));
+                       command_to_repeat(plan_, vacuous->first)));
     }
 }
 
@@ -205,13 +201,15 @@ Verdict Summary::verdict() const {
 // A value of --known that matched nothing is a typo, or its bug is gone.
 int Summary::finish() const {
     // A value may match no single run, but a finding about all runs, such as an exceeded budget.
-    const std::set<std::string> excused = judge_whole_campaign().known;
+    const std::set<std::string> excused = judge_whole_campaign().known_words();
     const std::vector<std::string_view> checks(raft::check_names().begin(),
                                                raft::check_names().end());
     std::string unused;
     std::string hint;
     for (const std::string& word : plan_.options.known) {
-        if (total_.exemptions.contains("known." + word) || excused.contains(word)) continue;
+        if (total_.exempt(scenarios::ExemptionKind::known, word) != nullptr ||
+            excused.contains(word))
+            continue;
         unused += (unused.empty() ? "'" : " or '") + word + "'";
         // Suggest a spelling only if the part before the dot names no check.
         if (hint.empty() && !raft::check_named(raft::check_in(word)))

@@ -20,7 +20,7 @@ using scenarios::RunList;
 
 namespace {
 
-constexpr std::string_view known_prefix = "known.";
+using scenarios::ExemptionKind;
 
 // Returns true if the IDs are equal, or belong to the same rule of Raft. For example, committing
 // too early is advice if no later leader could lack the entry, and a failure if one could. Both
@@ -37,11 +37,11 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
     known.finding = {.kind = scenarios::finding_kind(word), .id = word};
     std::string& sentence = known.finding.sentence;
     sentence = "It doesn't fail the test, because --known names it.";
-    const auto found = tally.consequences.find(std::string(known_prefix) + word);
+    const auto found = tally.consequences.find(id_of(ExemptionKind::known, word));
     if (found == tally.consequences.end()) return known;
     for (const auto& [id, group] : found->second) {
         const std::string runs = counted(group.runs, "run");
-        if (id == scenarios::rest_of_run) {  // no finding, but the part of a run that was cut off
+        if (group.example.is(ExemptionKind::rest_of_run)) {
             sentence += fmt::format(" It ended {}.", runs);
         } else {
             known.other_ids.push_back(group.example.what);
@@ -53,19 +53,19 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
 
 // Adds a line if a damaged server has halted, because such a run passes without that server.
 void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::string>& notes) {
-    const auto halts = tally.exemptions.find("halted.damage");
-    if (halts == tally.exemptions.end()) return;
+    const auto* halts = tally.exempt(ExemptionKind::halt_after_damage);
+    if (halts == nullptr) return;
     notes.push_back(
         fmt::format("a server with corrupt files halted in {}, which is allowed; first {}",
-                    counted(halts->second.runs, "run"), halts->second.example.what));
+                    counted(halts->runs, "run"), halts->example.what));
 }
 
 void add_lost_writes(const scenarios::Tally& tally, std::vector<std::string>& notes) {
-    const auto losses = tally.exemptions.find("force.lost_writes");
-    if (losses == tally.exemptions.end()) return;
+    const auto* losses = tally.exempt(ExemptionKind::lost_writes);
+    if (losses == nullptr) return;
     notes.push_back(
         fmt::format("quorum-loss recovery lost writes in {}, which is allowed; first {}",
-                    counted(losses->second.runs, "run"), losses->second.example.what));
+                    counted(losses->runs, "run"), losses->example.what));
 }
 
 // Adds a line for each thing that the adapter could report, with the checks that need it.
@@ -206,15 +206,15 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
         }
     }
     for (const auto& [id, group] : total_.exemptions) {
-        if (!id.starts_with(known_prefix)) continue;
-        entries.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
+        if (!group.example.is(ExemptionKind::known)) continue;
+        entries.push_back(entry_for_known_id(total_, group.example.known_word()));
         entries.back().runs = group.runs;
         entries.back().first_run = run_name(group.first);
         entries.back().command = command_to_repeat(plan_, group.first);
     }
     // These values of --known have excused a finding about all runs, so they have no first run.
     if (stage == Stage::ended)
-        for (const std::string& word : judge_whole_campaign().known)
+        for (const std::string& word : judge_whole_campaign().known_words())
             entries.push_back(entry_for_known_id(total_, word));
     return worst_first(std::move(entries));
 }
@@ -224,7 +224,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
 void Summary::add_remarks(Digest& digest, Stage stage) const {
     const auto add_exemption = [&digest](const scenarios::Exemption& exemption, std::uint64_t runs,
                                          const std::string& first_run) {
-        if (exemption.id.starts_with(known_prefix)) return;  // listed as a known failure instead
+        if (exemption.is(ExemptionKind::known)) return;  // listed as a known failure instead
         const std::string remedy =
             exemption.remedy.empty() ? "" : "; to check that, " + exemption.remedy;
         digest.exemptions.push_back({exemption.id,
@@ -239,7 +239,7 @@ void Summary::add_remarks(Digest& digest, Stage stage) const {
     // The remarks on all runs together have no number of runs, and no first run.
     const scenarios::RunResult together =
         stage == Stage::ended ? judge_whole_campaign() : scenarios::RunResult();
-    for (const scenarios::Finding& finding : together.advice)
+    for (const scenarios::Finding& finding : together.advice())
         digest.advice.push_back({finding.id, finding.sentence});
     for (const scenarios::Exemption& exemption : together.exemptions)
         add_exemption(exemption, 0, "");

@@ -105,9 +105,9 @@ std::string Summary::details() const {
                                       exemption.what, exemption.reason)) +
                 "\n";
     text += coverage_and_advice(total_, name);
-    for (const scenarios::Finding& advice : together.advice)
+    for (const scenarios::Finding& advice : together.advice())
         text += printable("advice across all runs: " + advice.id + ": " + advice.sentence) + "\n";
-    if (!together.advice.empty() || !total_.advice.empty())
+    if (!together.advice().empty() || !total_.advice.empty())
         text +=
             "  advice violates none of Raft's guarantees, and fails only with --fail-on advice\n";
     return text + left_out_lines(plan_);

@@ -178,7 +178,7 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
             const auto [scenario, options, lacks_steps] = prepare(trials[outcome->seed]);
             recover_lost_findings(scenario, options,
                                   {0, scenario.setup.seed, options_.is_interrupted}, result);
-            judge_for(options).conclude(result);
+            ignore_known(result, options.known);
         }
         result.standard_error.clear();
         results.push_back(std::move(result));

@@ -77,11 +77,11 @@ std::string with_gravity(const std::string& name, const Finding& finding, Wordin
 // Describes the first few known findings, and under each what followed from it.
 std::string excused_lines(const RunResult& result, Wording wording) {
     std::string text;
-    for (const std::string& word : result.known) {
+    for (const std::string& word : result.known_words()) {
         std::size_t shown = 0;
         for (const bool is_consequence : {false, true})
-            for (const ExcusedFinding& each : result.excused)
-                if (each.word == word && each.is_consequence == is_consequence &&
+            for (const RuledFinding& each : result.excused())
+                if (each.word == word && each.is_consequence() == is_consequence &&
                     shown++ < max_other_findings)
                     text +=
                         fmt::format("  {}: {}: {}\n", is_consequence ? "  it led to" : "known",
@@ -150,8 +150,9 @@ const char* unchecked_recovery(const Scenario& scenario) {
 
 std::string headline(const Scenario& scenario, const RunResult& result) {
     const RunFigures& figures = result.figures;
-    const std::string caveat = result.void_reason.empty() ? unchecked_recovery(scenario)
-                                                          : fmt::format(" ({} void)", void_checks);
+    const bool is_void = find_exemption(result.exemptions, ExemptionKind::lost_disks) != nullptr;
+    const std::string caveat =
+        is_void ? fmt::format(" ({} void)", void_checks) : unchecked_recovery(scenario);
     return fmt::format("{}{}  {}  seed {}{}  {} simulated, {}, {} committed, {}",
                        name_of(result.verdict), caveat, printable(scenario.source.file),
                        result.seed, raft_of(result), to_text(figures.ended),
@@ -164,7 +165,7 @@ std::string details(const RunResult& result, Wording wording) {
     const bool is_complete = wording == Wording::complete;
     const RunFigures& figures = result.figures;
     const bool is_linearizable =
-        std::ranges::none_of(result.excused, [](const ExcusedFinding& each) {
+        std::ranges::none_of(result.excused(), [](const RuledFinding& each) {
             return each.finding.kind.is(raft::Check::linearizability);
         });
     std::string text =
@@ -227,15 +228,15 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["verdict"] = name_of(result.verdict);
     line["exit"] = exit_code(result.verdict);
     line["findings"] = findings_json(result.findings);
-    line["advice"] = findings_json(result.advice);
-    line["known"] = excused_json(result.excused);
+    line["advice"] = findings_json(result.advice());
+    line["known"] = excused_json(result);
     line["warnings"] = texts_of(result.warnings);
     line["exemptions"] = exemptions_json(result.exemptions);
     // These two repeat parts of the exemptions. They stay, because scripts may read any field.
-    line["not_checked"] = skipped_json(result.skipped);
+    line["not_checked"] = skipped_json(result.exemptions);
     if (scenario.setup.liveness == LivenessScope::off)
         line["not_checked"].push_back({{"check", "recovery"}, {"reason", "liveness off"}});
-    line["void"] = void_json(result.void_reason);
+    line["void"] = void_json(result.exemptions);
     line["fingerprint"] = fmt::format("{:016x}", result.fingerprint);
     const RunFigures& figures = result.figures;
     line["simulated_us"] = figures.ended.us;
@@ -289,12 +290,12 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
     return list;
 }
 
-nlohmann::ordered_json excused_json(const std::vector<ExcusedFinding>& excused) {
+nlohmann::ordered_json excused_json(const RunResult& result) {
     auto list = nlohmann::ordered_json::array();
-    for (const ExcusedFinding& each : excused) {
+    for (const RuledFinding& each : result.excused()) {
         list.push_back(findings_json({each.finding}).front());
         list.back()["known_as"] = each.word;
-        list.back()["is_consequence"] = each.is_consequence;
+        list.back()["is_consequence"] = each.is_consequence();
     }
     return list;
 }
@@ -315,10 +316,11 @@ nlohmann::ordered_json sentences_json(const std::vector<explain::Sentence>& sent
     return list;
 }
 
-nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipped) {
+nlohmann::ordered_json skipped_json(const std::vector<Exemption>& exemptions) {
     auto list = nlohmann::ordered_json::array();
-    for (const raft::SkippedCheck& each : skipped)
-        list.push_back({{"check", name_of(each.check)}, {"reason", reason_for(each)}});
+    for (const Exemption& exemption : exemptions)
+        if (exemption.is_skipped_check())
+            list.push_back({{"check", exemption.what}, {"reason", exemption.reason}});
     return list;
 }
 
@@ -333,11 +335,12 @@ nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
     return json;
 }
 
-nlohmann::ordered_json void_json(const std::string& reason) {
+nlohmann::ordered_json void_json(const std::vector<Exemption>& exemptions) {
     auto list = nlohmann::ordered_json::array();
-    if (reason.empty()) return list;
+    const Exemption* lost_disks = find_exemption(exemptions, ExemptionKind::lost_disks);
+    if (lost_disks == nullptr) return list;
     for (const char* check : {"durability", "recovery"})
-        list.push_back({{"check", check}, {"reason", reason}});
+        list.push_back({{"check", check}, {"reason", lost_disks->reason}});
     return list;
 }
 

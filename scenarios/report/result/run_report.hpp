@@ -54,8 +54,8 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
 // Returns the findings as a JSON list, each with all its fields.
 nlohmann::ordered_json findings_json(const std::vector<Finding>& findings);
 
-// Does the same, and adds the fields "known_as" and "is_consequence".
-nlohmann::ordered_json excused_json(const std::vector<ExcusedFinding>& excused);
+// Does the same for the excused findings, and adds "known_as" and "is_consequence".
+nlohmann::ordered_json excused_json(const RunResult& result);
 
 // Returns the names of the checks as a JSON list.
 nlohmann::ordered_json checks_json(const raft::CheckSet& checks);
@@ -64,7 +64,7 @@ nlohmann::ordered_json checks_json(const raft::CheckSet& checks);
 nlohmann::ordered_json sentences_json(const std::vector<explain::Sentence>& sentences);
 
 // Returns the checks that were not done as a JSON list of {"check", "reason"}.
-nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipped);
+nlohmann::ordered_json skipped_json(const std::vector<Exemption>& exemptions);
 
 // Returns the JSON as one line, with its line break.
 std::string json_line(const nlohmann::ordered_json& json);
@@ -72,6 +72,6 @@ std::string json_line(const nlohmann::ordered_json& json);
 // Returns a JSON list of {"id", "what", "reason"}, with "remedy" and "under" unless they are empty.
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
 // Returns the void checks as a JSON list of {"check", "reason"}.
-nlohmann::ordered_json void_json(const std::string& reason);
+nlohmann::ordered_json void_json(const std::vector<Exemption>& exemptions);
 
 }  // namespace whitewater::scenarios

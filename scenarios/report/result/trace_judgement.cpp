@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "kv/cluster/observers/forced_history.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/offline.hpp"
@@ -18,9 +16,6 @@
 
 namespace whitewater::scenarios {
 
-using scenarios::Finding;
-using scenarios::Verdict;
-
 namespace {
 
 sim::Record answer_to(OperationId op, const sim::Trace& trace) {
@@ -33,18 +28,20 @@ sim::Record answer_to(OperationId op, const sim::Trace& trace) {
 
 // Returns the result of a run from its trace alone. Without a scenario, there are no failed steps
 // or stalls, so only violations and wrong answers can be findings.
-scenarios::RunResult result_of(const raft::Findings& violations,
-                               const linearizability::Verdict& verdict, const sim::Trace& trace) {
-    scenarios::RunResult result;
-    add_violations(violations, result);
+RunResult result_of(const kv::OfflineJudgement& offline, const linearizability::Verdict& verdict,
+                    const sim::Trace& trace) {
+    Reports reports{&offline.findings};
     if (verdict.violation)
-        result.findings.push_back(scenarios::finding_of(
-            *verdict.violation, [&trace](OperationId op) { return answer_to(op, trace); }));
+        reports.emplace_back(finding_of(*verdict.violation,
+                                        [&trace](OperationId op) { return answer_to(op, trace); }));
     if (verdict.judgement == linearizability::Judgement::undecided)
-        result.findings.push_back(
-            scenarios::make_finding(Verdict::undecided, "linearizability.undecided", "undecided"));
-    const scenarios::Judge judge{{trace.known.begin(), trace.known.end()}};
-    judge.conclude(result, violations, [](raft::Symptom) { return ""; });
+        reports.emplace_back(
+            make_finding(Verdict::undecided, "linearizability.undecided", "undecided"));
+    reports.append_range(exemptions_for(offline.findings.skipped()));
+    const Judge judge{{trace.known.begin(), trace.known.end()}};
+    RunResult result = judge.rule(reports, {.known_violations = offline.findings.excused()});
+    result.figures.checked = offline.checked;
+    result.figures.omitted = omitted_fields(offline.findings);
     return result;
 }
 
@@ -59,14 +56,7 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
         const linearizability::Verdict verdict = kv::check_clusters(
             {offline.history, offline.beginnings, kv::traits_in(trace).has_own_state});
         Judgement judgement;
-        scenarios::RunResult result = result_of(offline.findings, verdict, trace);
-        judgement.findings = std::move(result.findings);
-        judgement.advice = std::move(result.advice);
-        judgement.excused = std::move(result.excused);
-        judgement.known = std::move(result.exemptions);
-        judgement.checked = offline.checked;
-        judgement.skipped = offline.findings.skipped();
-        judgement.omitted = omitted_fields(offline.findings);
+        judgement.result = result_of(offline, verdict, trace);
         judgement.observations = offline.observations;
         judgement.operations = offline.history.size();
         if (explain == ExplainMode::with_explanation)
@@ -87,7 +77,7 @@ std::optional<Finding> finding_of_header(const sim::Trace& trace) {
 
 std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Trace& trace) {
     const std::optional<Finding> recorded = finding_of_header(trace);
-    std::vector<Finding> findings = judgement.findings;
+    std::vector<Finding> findings = judgement.result.findings;
     // No checker can find a panic or a stall, but that is what the explanation describes, even if
     // an invariant was violated before.
     if (recorded && (findings.empty() || !recorded->kind.check))

@@ -3,11 +3,9 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/run/run.hpp"
 #include "sim/base/result.hpp"
@@ -19,14 +17,8 @@ namespace whitewater::scenarios {
 enum class ExplainMode : std::uint8_t { findings_only, with_explanation };
 
 struct Judgement {
-    std::vector<scenarios::Finding> findings;  // ranked: the first determines the verdict
-    explain::Explanation explanation;          // empty unless requested
-    std::vector<raft::SkippedCheck> skipped;   // checks that lacked evidence
-    std::vector<scenarios::Finding> advice;
-    std::vector<scenarios::ExcusedFinding> excused;
-    std::vector<scenarios::Exemption> known;  // for these
-    raft::CheckSet checked;                   // those that compared something
-    std::set<std::string> omitted;            // as in RunFigures
+    RunResult result;                  // of its figures, only `checked` and `omitted` are set
+    explain::Explanation explanation;  // empty unless requested
     std::uint64_t observations = 0;
     std::uint64_t operations = 0;
 };

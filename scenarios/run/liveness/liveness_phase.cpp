@@ -131,7 +131,7 @@ raft::Facts facts_of_stall(const kv::Cluster& cluster) {
     if (cluster.is_being_forced()) return {};
     const bool has_no_leader = cluster.leader_count() == 0;
     return {
-        {raft::FindingFact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
+        {raft::FindingFact::majority_lost_disks, has_no_leader && void_exemption(cluster)},
         {raft::FindingFact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
         {raft::FindingFact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)}};
 }

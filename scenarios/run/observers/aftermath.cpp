@@ -66,14 +66,14 @@ JudgedHistory check_history(const kv::OperationTracker& operations,
     return judged;
 }
 
-void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list) {
+std::optional<Exemption> lost_writes_exemption(const kv::OperationTracker& operations) {
     const std::uint64_t lost =
         kv::count_lost_writes({operations.history(), operations.beginnings()});
-    if (lost == 0) return;
-    list.push_back(
-        {"force.lost_writes",
-         fmt::format("the loss of at least {} acknowledged write{}", lost, lost == 1 ? "" : "s"),
-         "quorum-loss recovery need only keep what the survivor's disk records as committed"});
+    if (lost == 0) return std::nullopt;
+    return Exemption{
+        id_of(ExemptionKind::lost_writes),
+        fmt::format("the loss of at least {} acknowledged write{}", lost, lost == 1 ? "" : "s"),
+        "quorum-loss recovery need only keep what the survivor's disk records as committed"};
 }
 
 std::string unobserved_violations(const kv::OperationTracker& operations) {
@@ -151,7 +151,7 @@ void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Con
     figures.fairness = evidence_weight_of(scenario, figures);
 }
 
-// Adds what happened to a guest's own files to the result of a run.
+// Describes what happened to a guest's own files.
 
 namespace {
 
@@ -176,7 +176,19 @@ bool has_undetectable_loss(const kv::Cluster& cluster) {
     return std::ranges::any_of(cluster.notices(), is_loss);
 }
 
-// Adds the latest damage before a failure to its sentence.
+}  // namespace
+
+Reports notices_of(const kv::Cluster& cluster) {
+    Reports reports;
+    for (const raft::Notice& notice : cluster.notices()) {
+        if (notice.kind == raft::Notice::Kind::warning)
+            reports.emplace_back(adapter_warning(notice.text));
+        else
+            reports.emplace_back(exemption_for_notice(notice));
+    }
+    return reports;
+}
+
 void name_damage(const kv::Cluster& cluster, Finding& finding) {
     constexpr std::size_t most = 3;
     std::vector<std::string> clauses;
@@ -193,8 +205,6 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
         finding.sentence += " That counts as a wiped disk, which is outside Raft's fault model.";
 }
 
-// Names the flag that rules out a save that has overtaken another, if the failure can depend on
-// one: the server crashed before both were durable, or the failure's server is still writing them.
 void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
     const auto* memory = std::any_cast<raft::guest::RunMemory>(&cluster.memo());
     if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
@@ -207,44 +217,6 @@ void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
             "if the library has one write-ahead log, declare WW_NEEDS_ONE_LOG",
             to_text(from), name_of(server));
     }
-}
-
-}  // namespace
-
-// Adds the adapter's warnings to the result, and an exemption for each halt or loss that is
-// allowed. If the simulated disk has lost data in a way that only POSIX allows, but neither ext4
-// nor XFS, the judge gets each later failure again with that fact, because it may then count less.
-void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
-    for (const raft::Notice& notice : cluster.notices()) {
-        if (notice.kind == raft::Notice::Kind::warning)
-            result.warnings.push_back(adapter_warning(notice.text));
-        else
-            result.exemptions.push_back(exemption_for_notice(notice));
-    }
-    for (Finding& finding : result.findings) {
-        name_damage(cluster, finding);
-        name_overtaking(cluster, finding);
-    }
-    const sim::Seq loss = cluster.world().first_posix_loss();
-    if (loss == 0) return;
-    // admit() appends to `result.findings`, so take the findings out first.
-    for (Finding& finding : std::exchange(result.findings, {})) {
-        // The loss can't excuse an earlier finding, and needn't excuse advice, or a finding without
-        // a gravity, which says nothing against the Raft.
-        if (finding.event < loss || gravity_of(finding).empty() ||
-            finding.gravity == raft::Gravity::advice) {
-            result.findings.push_back(std::move(finding));
-            continue;
-        }
-        // admit() may continue the sentence, and then adds a period of its own.
-        if (finding.sentence.ends_with('.')) finding.sentence.pop_back();
-        finding.facts.add(raft::FindingFact::after_posix_loss);
-        judge.admit(std::move(finding), result);
-    }
-    // The Raft's failure is excused, but the steps after it have never run.
-    if (result.findings.empty() && cluster.failed_consensus())
-        result.exemptions.push_back(
-            {rest_of_run, "the rest of the run", "a loss that only POSIX allows ended it"});
 }
 
 // Collects the stacks of all servers, and prints the first lines of each.

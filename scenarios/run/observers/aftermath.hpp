@@ -32,8 +32,8 @@ std::string unobserved_violations(const kv::OperationTracker& operations);
 std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
                                             const std::vector<Finding>& others);
 
-// Notes how many writes the forced clusters of a run have lost, if any.
-void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list);
+// Returns the exemption that says how many writes the forced clusters of a run have lost, if any.
+std::optional<Exemption> lost_writes_exemption(const kv::OperationTracker& operations);
 
 // Returns the Raft's own failure, and a failed CHECK, if the cluster has stopped for those.
 std::vector<Finding> failed_checks(const kv::Cluster& cluster);
@@ -42,9 +42,15 @@ std::vector<Finding> failed_checks(const kv::Cluster& cluster);
 void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
                  RunFigures& figures);
 
-// Adds the servers' warnings and halts to the result. Judges findings again if they came after a
-// loss of data that only POSIX allows.
-void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);
+// Returns the adapter's warnings, and an exemption for each halt or loss that is allowed.
+Reports notices_of(const kv::Cluster& cluster);
+
+// Adds the latest damage to files before a failure to its sentence.
+void name_damage(const kv::Cluster& cluster, Finding& finding);
+
+// Names the flag that rules out a save that has overtaken another, if the failure can depend on
+// one: the server crashed before both were durable, or the failure's server is still writing them.
+void name_overtaking(const kv::Cluster& cluster, Finding& finding);
 
 // The places where the threads of another Raft wait. They explain why something didn't happen.
 

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <map>
 
 #include "scenarios/verdict/findings/findings.hpp"
@@ -11,8 +10,6 @@
 namespace whitewater::scenarios {
 
 namespace {
-
-constexpr const char* forgetful_id = "not_checked.forgotten_promises";
 
 // Describes the latest return of each server up to `end`.
 std::string describe_restarts_until(const sim::World& world, Time end) {
@@ -30,24 +27,23 @@ std::string describe_restarts_until(const sim::World& world, Time end) {
 
 }  // namespace
 
-void note_forgetful_starts(const sim::World& world, RunResult& result) {
-    if (world.forgetful_starts().empty()) return;
-    result.exemptions.push_back({forgetful_id,
-                                 "the promises that a server made before it lost its disk",
-                                 "the scenario lets it return with an empty or older one"});
-    for (Finding& finding : result.findings) {
-        const std::string returns = describe_restarts_until(world, finding.at);
-        if (returns.empty() || gravity_of(finding).empty()) continue;
-        finding.sentence += fmt::format("{} Before that, {}. That is outside Raft's fault model.",
-                                        finding.sentence.ends_with('.') ? "" : ".", returns);
-    }
+std::optional<Exemption> forgetful_exemption(const sim::World& world) {
+    if (world.forgetful_starts().empty()) return std::nullopt;
+    return Exemption{id_of(ExemptionKind::forgotten_promises),
+                     "the promises that a server made before it lost its disk",
+                     "the scenario lets it return with an empty or older one"};
+}
+
+void name_forgetful_starts(const sim::World& world, Finding& finding) {
+    const std::string returns = describe_restarts_until(world, finding.at);
+    if (returns.empty() || gravity_of(finding).empty()) return;
+    finding.sentence += fmt::format("{} Before that, {}. That is outside Raft's fault model.",
+                                    finding.sentence.ends_with('.') ? "" : ".", returns);
 }
 
 bool has_forgetful_start(const RunResult& result) {
-    const auto is_forgetful = [](const Exemption& exemption) {
-        return exemption.id == forgetful_id || exemption.id == "storage.undetectable_loss";
-    };
-    return std::ranges::any_of(result.exemptions, is_forgetful);
+    return find_exemption(result.exemptions, ExemptionKind::forgotten_promises) != nullptr ||
+           find_exemption(result.exemptions, ExemptionKind::undetectable_loss) != nullptr;
 }
 
 }  // namespace whitewater::scenarios

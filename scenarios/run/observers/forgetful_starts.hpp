@@ -6,9 +6,11 @@
 
 namespace whitewater::scenarios {
 
-// Names the servers that restarted with an empty or older disk in each later finding about the
-// Raft. Also notes in the result that their earlier promises don't count.
-void note_forgetful_starts(const sim::World& world, RunResult& result);
+// Returns the exemption of the promises that such servers made before, if there are any.
+std::optional<Exemption> forgetful_exemption(const sim::World& world);
+
+// Names in a finding about the Raft the servers that returned like that before it.
+void name_forgetful_starts(const sim::World& world, Finding& finding);
 
 // Returns true if a server of the run restarted with an empty or older disk.
 bool has_forgetful_start(const RunResult& result);

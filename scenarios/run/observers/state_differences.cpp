@@ -74,11 +74,10 @@ void StateDifferences::look(const kv::Cluster& cluster) {
     seen_ = violations.size();  // the list shrinks when known violations are set aside
 }
 
-void StateDifferences::add_to(std::vector<Finding>& findings) const {
-    for (Finding& finding : findings)
-        for (const Seen& difference : differences_)
-            if (difference.id == finding.id && difference.event == finding.event)
-                finding.sentence += difference.sentence;
+void StateDifferences::add_to(Finding& finding) const {
+    for (const Seen& difference : differences_)
+        if (difference.id == finding.id && difference.event == finding.event)
+            finding.sentence += difference.sentence;
 }
 
 }  // namespace whitewater::scenarios

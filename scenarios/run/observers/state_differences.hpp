@@ -22,8 +22,8 @@ class StateDifferences {
         if (cluster.safety().findings().all().size() != seen_) [[unlikely]]
             look(cluster);
     }
-    // Appends the description of each difference to the sentence of its finding.
-    void add_to(std::vector<Finding>& findings) const;
+    // Appends the description of its difference to the finding's sentence, if it has one.
+    void add_to(Finding& finding) const;
 
   private:
     struct Seen {

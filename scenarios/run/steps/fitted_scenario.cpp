@@ -198,11 +198,11 @@ void FittedScenario::name_ignored_settings(Finding& finding) const {
         0, fmt::format("this Raft ignores {}, and ", kv::joined(ignored_settings_)));
 }
 
-void FittedScenario::exempt(const Administrator& administrator,
-                            std::vector<Exemption>& list) const {
-    list.append_range(exemptions_);
+std::vector<Exemption> FittedScenario::exemptions(const Administrator& administrator) const {
+    std::vector<Exemption> list = exemptions_;
     for (const Feature feature : administrator.avoided())
         list.push_back(for_need(feature, "some membership changes"));
+    return list;
 }
 
 }  // namespace whitewater::scenarios

@@ -44,8 +44,8 @@ class FittedScenario {
     // Begins the sentence of a failed step with the settings that this Raft didn't get. They excuse
     // nothing, because a scenario that relies on one can say so with `requires`.
     void name_ignored_settings(Finding& finding) const;
-    // Appends a note to `list` for each setting, step, or request that this Raft didn't get.
-    void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
+    // Returns a note for each setting, step, or request that this Raft didn't get.
+    std::vector<Exemption> exemptions(const Administrator& administrator) const;
     // Returns a warning for each line of a chaos block that was left out, unless it was optional.
     const std::vector<std::string>& warnings() const { return warnings_; }
 

@@ -48,8 +48,8 @@ ObservedRun repeated(const RerunFunction& repeat, const std::set<std::string>& k
         return finding.verdict == Verdict::undecided;
     };
     std::erase_if(run.result.findings, is_limit);
-    std::erase_if(run.result.excused,
-                  [&](const auto& excused) { return is_limit(excused.finding); });
+    std::erase_if(run.result.set_aside,
+                  [&](const RuledFinding& ruled) { return is_limit(ruled.finding); });
     return run;
 }
 
@@ -62,7 +62,7 @@ bool ends_before(const RunResult& result, const Finding& finding) {
 // Adds to each failure the IDs of the findings that were ignored because they follow from it.
 void add_consequences(const RunResult& result, std::vector<FailedRun>& failures) {
     for (FailedRun& failure : failures)
-        for (const ExcusedFinding& excused : result.excused)
+        for (const RuledFinding& excused : result.excused())
             if (excused.word == failure.pattern.symptom && excused.finding.id != excused.word)
                 failure.pattern.later.insert(excused.finding.id);
 }

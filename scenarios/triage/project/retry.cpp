@@ -131,7 +131,7 @@ class Retrier {
     }
 
     bool excuses_kept_failure(const RunResult& result) const {
-        return std::ranges::any_of(result.excused, [this](const auto& excused) {
+        return std::ranges::any_of(result.excused(), [this](const auto& excused) {
             return is_kept_failure(excused.finding);
         });
     }
@@ -199,7 +199,7 @@ std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult
 }
 
 Exemption exemption_for(const Finding& finding, const KeptFailure& known) {
-    return {"kept.known_cause", finding.id, "it has the cause of " + known.folder};
+    return {id_of(ExemptionKind::known_cause), finding.id, "it has the cause of " + known.folder};
 }
 
 void end_by_known(RunResult& result, const KeptFailure& known) {
@@ -208,9 +208,8 @@ void end_by_known(RunResult& result, const KeptFailure& known) {
 
 void end_as_accepted(const std::string& failure, RunResult& result) {
     const Finding worst = result.findings.front();
-    result.verdict = Verdict::vacuous;
-    result.findings = {make_finding(result.verdict, ended_by_known,
-                                    fmt::format("{} ended the run: {}", failure, worst.sentence))};
+    result.fail_only_by(make_finding(Verdict::vacuous, ended_by_known,
+                                     fmt::format("{} ended the run: {}", failure, worst.sentence)));
 }
 
 }  // namespace whitewater::scenarios

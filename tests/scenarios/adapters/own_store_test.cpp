@@ -113,7 +113,7 @@ TEST(OwnStore, MayTakeBackAFailedEntryOnlyIfNobodyHasHeardOfIt) {
                                                    store.acknowledge(acknowledged);
                                                    store.settle(second, "EIO");
                                                }});
-        return ids_in(result.findings) + ids_in(result.advice);
+        return ids_in(result.findings) + ids_in(result.advice());
     };
     EXPECT_EQ(fails(1), "");
     EXPECT_TRUE(fails(2).contains("persisted_before_sent"));
@@ -190,8 +190,8 @@ TEST(OwnStore, GetsOnlyAdviceForWhatOnlyPosixLoses) {
     const std::string steps = std::string("disk posix on\n") + toy_power_loss;
     const RunResult result = ToyStore::run(steps, {.tick = &ToyStore::append});
     EXPECT_EQ(ids_in(result.findings), "");
-    EXPECT_TRUE(ids_in(result.advice).contains("storage.lost_term"));
-    EXPECT_TRUE(has_exemption(result, rest_of_run));
+    EXPECT_TRUE(ids_in(result.advice()).contains("storage.lost_term"));
+    EXPECT_TRUE(has_exemption(result, "ended.run"));
     const auto syncs_its_folder = [](ToyStore& store) {
         append_lazily(store);
         store.report(WW_SYNC, [](ww_file_change& change) { change.file = 1; });

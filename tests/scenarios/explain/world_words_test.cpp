@@ -144,7 +144,8 @@ TEST(ForgetfulStarts, DoNoHarmIfTheBackupsAreCurrent) {
         "nodes 3\nc1 put x 1 -> ok\nwait 1s\nsnapshot all\nwait 1s\nbackup all\nwipe all\n"
         "restore all\nrestart all\nc1 get x -> 1\n");
     EXPECT_EQ(complaint(run.result), "");
-    EXPECT_EQ(run.result.void_reason + void_reason(run.trace), "");
+    EXPECT_EQ(find_exemption(run.result.exemptions, scenarios::ExemptionKind::lost_disks), nullptr);
+    EXPECT_FALSE(scenarios::void_exemption(run.trace));
     EXPECT_TRUE(has_forgetful_start(run.result));
 }
 

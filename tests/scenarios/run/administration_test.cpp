@@ -76,7 +76,7 @@ TEST(Membership, GetsTheSameVerdictFromTheTrace) {
          {"chaos/everything_changes", "membership/a_wiped_server_returns_as_a_new_one"}) {
         const sim::Trace trace = passing_trace_of(in_library(name));
         EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << name;
-        EXPECT_EQ(void_reason(trace), "") << name;
+        EXPECT_FALSE(void_exemption(trace)) << name;
     }
 }
 

@@ -15,6 +15,11 @@
 namespace whitewater::scenarios::damage_test {
 namespace {
 
+std::string void_reason(const RunResult& result) {
+    const Exemption* lost_disks = find_exemption(result.exemptions, ExemptionKind::lost_disks);
+    return lost_disks == nullptr ? "" : lost_disks->reason;
+}
+
 const std::string two_writes = "c1 put x 1 -> ok\nwait 100ms\nc1 put x 2 -> ok\nwait 100ms\n";
 
 TEST(DamagedMessages, ReachOurRaftWhichIgnoresEachOne) {
@@ -76,8 +81,8 @@ TEST(LostDisks, OfAMajorityMakeChecksVoid) {
     const TracedRun run("nodes 4\ndisk n2 rots log just in case\n" + two_writes +
                         "wipe n1\ndisk n1 n3 rots log\n");
     const std::string reason = "no majority has intact disks (wiped: n1; corrupt log: n3)";
-    EXPECT_EQ(run.result.void_reason, reason);
-    EXPECT_EQ(void_reason(run.trace), reason);
+    EXPECT_EQ(void_reason(run.result), reason);
+    EXPECT_EQ(void_exemption(run.trace).value().reason, reason);
     EXPECT_FALSE(run.result.figures.recovery.has_value());
     EXPECT_TRUE(
         headline(run.scenario, run.result).starts_with("passed (durability and recovery void)"));
@@ -93,8 +98,8 @@ TEST(LostDisks, LeaveChecksInForceIfTheRestNeedALearnerThatMissedItsPromotion) {
         "promote n4 for 10ms\nwait 20ms\ndrop append_entries from n2 to n1\n"
         "elect n2\nwait 50ms\nwipe n2\n");
     EXPECT_EQ(complaint(run.result), "");
-    EXPECT_EQ(run.result.void_reason, "");
-    EXPECT_EQ(void_reason(run.trace), "");
+    EXPECT_EQ(void_reason(run.result), "");
+    EXPECT_FALSE(void_exemption(run.trace));
     EXPECT_TRUE(run.result.figures.recovery.has_value());
 }
 
@@ -112,7 +117,7 @@ TEST(LostDisks, LeaveChecksInForceIfAPromotionCanBeCompleted) {
     const RunResult result =
         play("nodes 3\nlearners 1\nelect n1\n" + two_writes + "wipe n3\npromote n4\n");
     EXPECT_EQ(complaint(result), "");
-    EXPECT_EQ(result.void_reason, "");
+    EXPECT_EQ(void_reason(result), "");
     EXPECT_TRUE(result.figures.recovery.has_value());
 }
 

@@ -33,10 +33,10 @@ TEST(Qualities, AMissHasTheSameFindingAndTheStepsGoOn) {
         const Finding promise = advise(before + step).findings.at(0);
         const std::string steps = "ideally " + step + "c1 get z -> none\nexpect leaders = 2\n";
         const RunResult result = advise(before + steps);
-        ASSERT_EQ(result.advice.size(), 1U);
-        EXPECT_EQ(result.advice[0].id, promise.id);
-        EXPECT_EQ(result.advice[0].verdict, promise.verdict);
-        EXPECT_EQ(result.advice[0].at, promise.at);
+        ASSERT_EQ(result.advice().size(), 1U);
+        EXPECT_EQ(result.advice()[0].id, promise.id);
+        EXPECT_EQ(result.advice()[0].verdict, promise.verdict);
+        EXPECT_EQ(result.advice()[0].at, promise.at);
         EXPECT_TRUE(complaint(result).starts_with("'expect leaders = 2'")) << complaint(result);
     }
 }
@@ -51,7 +51,7 @@ TEST(Qualities, AViolatedWatchTakesItsTimeAndHidesNoOther) {
     const RunResult alone = advise("ideally never leader for 3s\nexpect leaders = 2\n");
     EXPECT_EQ(alone.findings.at(0).at, Time{} + seconds(3));
     const RunResult both = advise("ideally never leader\nalways leaders = 0 for 3s\n");
-    EXPECT_EQ(both.findings.at(0).event, both.advice.at(0).event);
+    EXPECT_EQ(both.findings.at(0).event, both.advice().at(0).event);
 }
 
 TEST(Qualities, EachStepIsReportedOnceEvenIfLenient) {
@@ -59,7 +59,7 @@ TEST(Qualities, EachStepIsReportedOnceEvenIfLenient) {
         "lenient on\nrepeat 3 times\n  ideally await leaders = 2 within 1s\n"
         "  ideally expect leaders = 2\n");
     EXPECT_EQ(result.verdict, Verdict::passed);
-    EXPECT_EQ(result.advice.size(), 2U);
+    EXPECT_EQ(result.advice().size(), 2U);
 }
 
 TEST(Qualities, ASelectorThatMatchesNobodyStillEndsTheSteps) {

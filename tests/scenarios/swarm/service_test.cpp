@@ -22,7 +22,7 @@ Ids outcomes_of(const std::string& text) {
         const RunResult result = run_here(scenario, options);
         for (const Finding& finding : result.findings)
             ids.insert(finding.where.line == 0 ? finding.id : finding.name());
-        for (const Finding& advice : result.advice) ids.insert("advice " + advice.id);
+        for (const Finding& advice : result.advice()) ids.insert("advice " + advice.id);
         for (const Exemption& exemption : result.exemptions) ids.insert("exempt " + exemption.id);
     }
     return ids;

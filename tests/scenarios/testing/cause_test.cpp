@@ -25,11 +25,11 @@ Finding finding(const std::string& id, std::int64_t second) {
     return made;
 }
 
-RunResult result_with(std::vector<Finding> findings, std::vector<ExcusedFinding> excused = {}) {
+RunResult result_with(std::vector<Finding> findings, std::vector<RuledFinding> excused = {}) {
     RunResult result;
     result.verdict = findings.empty() ? Verdict::passed : Verdict::safety;
     result.findings = std::move(findings);
-    result.excused = std::move(excused);
+    result.set_aside = std::move(excused);
     return result;
 }
 
@@ -96,7 +96,7 @@ TEST(Symptom, LosesOnlyTheStepsOfItsScenarioAsAnId) {
 
 TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {
     const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
-    const RunResult follows = result_with({}, {{finding(lost, 9), unsaved, true}});
+    const RunResult follows = result_with({}, {{finding(lost, 9), Ruling::consequence, unsaved}});
     EXPECT_EQ(separated({{{}, both}, {{unsaved}, follows}}, SeparationScope::as_run),
               lost + " from " + unsaved + " behind []\n");
     EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({finding(lost, 9)})}},

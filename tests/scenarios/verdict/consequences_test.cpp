@@ -24,8 +24,8 @@ RunOptions hasty_with(raft::Promise::Kind kind) {
 }
 
 bool has_led_to(const RunResult& result, std::string_view check) {
-    return std::ranges::any_of(result.excused, [&](const auto& excused) {
-        return excused.is_consequence && excused.finding.name() == check;
+    return std::ranges::any_of(result.excused(), [&](const auto& excused) {
+        return excused.is_consequence() && excused.finding.name() == check;
     });
 }
 
@@ -86,7 +86,7 @@ TEST(Consequences, OfALearnersPromiseDoNotIncludeWhatItsLeaderLoses) {
         "disk n1 n2 slow by 3s for 1s\nc1 put x 1 -> ok\nwait 1s\n"
         "crash n1 n2 losing\nrestart n1\nwait 1s\n",
         options);
-    EXPECT_FALSE(result.excused.empty());
+    EXPECT_FALSE(result.excused().empty());
     EXPECT_FALSE(has_led_to(result, "durability"));
     EXPECT_EQ(result.findings.at(0).name(), "durability");
 }
@@ -104,7 +104,7 @@ TEST(Consequences, DoNotIncludeTheHarmOfAnotherBug) {
         int harmed = 0;
         for (options.seed = 1; options.seed <= 30 && harmed < 3; ++options.seed) {
             const RunResult result = run(scenario, options);
-            EXPECT_FALSE(result.known.empty());
+            EXPECT_FALSE(result.known_words().empty());
             EXPECT_FALSE(has_led_to(result, "durability")) << "seed " << options.seed;
             EXPECT_FALSE(has_led_to(result, "leader_completeness")) << "seed " << options.seed;
             harmed += result.verdict == Verdict::safety ? 1 : 0;
@@ -127,7 +127,7 @@ TEST(Consequences, DoNotIncludeAWrongAnswerAfterAHarmlessHazard) {
     RunOptions options = hasty_with(raft::Promise::Kind::ack);
     options.seed = scenario.setup.seed;
     const RunResult result = run(scenario, options);
-    EXPECT_FALSE(result.known.empty());
+    EXPECT_FALSE(result.known_words().empty());
     EXPECT_EQ(result.verdict, Verdict::not_linearizable);
 }
 
@@ -163,8 +163,8 @@ TEST(KnownStall, ExplainsTheTimeoutOfAnyStep) {
     for (const char* step : {"await leader within 1s\n", "elect n1\n", "c1 put x 1 -> ok\n"}) {
         const RunResult result = silent_knowing(step, {"recovery.no_leader"});
         EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
-        ASSERT_EQ(result.excused.size(), 2U) << step;
-        EXPECT_TRUE(result.excused.back().is_consequence);
+        ASSERT_EQ(std::ranges::distance(result.excused()), 2) << step;
+        EXPECT_TRUE(result.excused().back().is_consequence());
     }
 }
 
@@ -198,7 +198,7 @@ TEST(KnownStall, DoesNotExplainATimeoutThatHealingCures) {
                                    "elect n2", "c1 put x 1 -> ok"}) {
         const RunResult result = lagging_knowing("crash n3\n" + step + "\n");
         EXPECT_EQ(result.findings.size(), 1U) << step;
-        EXPECT_TRUE(result.excused.empty()) << step;
+        EXPECT_TRUE(result.excused().empty()) << step;
     }
 }
 
@@ -213,7 +213,7 @@ TEST(KnownStall, IsLookedForWithAllServersRunning) {
 TEST(KnownStall, IsNotLookedForAfterAKnownStep) {
     const RunResult result = silent_knowing("await leader within 1s\n", {"await", "recovery"});
     EXPECT_TRUE(was_ended_by_known(result)) << complaint(result);
-    EXPECT_EQ(result.excused.size(), 1U);
+    EXPECT_EQ(std::ranges::distance(result.excused()), 1);
 }
 
 TEST(Death, IsListedAfterAPropertyThatBrokeBeforeIt) {
@@ -233,11 +233,11 @@ TEST(Advice, FailsOurRaftButNotAnotherOne) {
     options.seed = scenario.setup.seed;
     const RunResult lenient = run(scenario, options);
     EXPECT_EQ(lenient.verdict, Verdict::passed) << complaint(lenient);
-    ASSERT_EQ(lenient.advice.size(), 1U);
-    EXPECT_EQ(lenient.advice.front().gravity, raft::Gravity::advice);
+    ASSERT_EQ(lenient.advice().size(), 1U);
+    EXPECT_EQ(lenient.advice().front().gravity, raft::Gravity::advice);
 
     options.fail_on = raft::Gravity::advice;
-    EXPECT_EQ(run(scenario, options).findings.at(0).id, lenient.advice.front().id);
+    EXPECT_EQ(run(scenario, options).findings.at(0).id, lenient.advice().front().id);
     options.fail_on.reset();
     options.raft.clear();
     EXPECT_EQ(run(scenario, options).verdict, Verdict::safety);

@@ -131,7 +131,7 @@ TEST(Exemptions, NameKnownFindings) {
     EXPECT_EQ(result.verdict, Verdict::vacuous);
     ASSERT_EQ(result.exemptions.size(), 2U);
     EXPECT_TRUE(result.exemptions[0].id.starts_with("known.expect"));
-    EXPECT_EQ(result.exemptions[1].id, rest_of_run);
+    EXPECT_EQ(result.exemptions[1].id, "ended.run");
     EXPECT_EQ(result.exemptions[1].under, result.exemptions[0].id);
 }
 

@@ -85,12 +85,12 @@ TEST(Known, TakesAnIdACheckOrAnOldSignature) {
         const RunResult result = run_ignoring({word});
         EXPECT_FALSE(has(result, id)) << word;
         EXPECT_TRUE(has(result, "quorum_recount.votes")) << word;
-        EXPECT_EQ(result.known, Known{word});
+        EXPECT_EQ(result.known_words(), Known{word});
     }
     const RunResult other =
         run_ignoring({"election_safety.elected_twice", "election", "two_leaders", ""});
     EXPECT_TRUE(has(other, id));
-    EXPECT_TRUE(other.known.empty());
+    EXPECT_TRUE(other.known_words().empty());
 }
 
 TEST(Known, TakesEachNameOfAFailureOfTheConsensus) {

@@ -25,7 +25,7 @@ TEST(Verdicts, AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise) {
     const std::string text = "ideally await leader within 1ms\nc1 put x 1 -> ok\n";
     EXPECT_EQ(play(text).verdict, Verdict::liveness);
     EXPECT_EQ(as_a_guest(text).verdict, Verdict::passed);
-    EXPECT_EQ(as_a_guest(text).advice.at(0).name(), "await");
+    EXPECT_EQ(as_a_guest(text).advice().at(0).name(), "await");
     EXPECT_EQ(as_a_guest(text + "c1 get x -> 99\n").verdict, Verdict::expectation);
 }
 
@@ -79,10 +79,9 @@ TEST(Verdicts, WithCheckQuorumOnlyALeaderThatStayedExcusesAVoter) {
 }
 
 TEST(Verdicts, AnOutageWithoutPreVoteIsAdvice) {
-    RunResult result;
-    Judge{.fail_on = raft::Gravity::hazard}.admit(
-        make_finding(Verdict::liveness, "recovery.needs_pre_vote", "no write was served"), result);
-    EXPECT_TRUE(result.advice.at(0).sentence.contains("needs pre-vote"));
+    const RunResult result = Judge{.fail_on = raft::Gravity::hazard}.rule(
+        {make_finding(Verdict::liveness, "recovery.needs_pre_vote", "no write was served")});
+    EXPECT_TRUE(result.advice().at(0).sentence.contains("needs pre-vote"));
 }
 
 TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
@@ -95,7 +94,7 @@ TEST(Verdicts, LearnersThatNeverStandAreALimitOnlyIfDeclared) {
         ++options.seed;
     const RunResult result = run_as(declaring(usual | WW_LEARNERS_NEVER_STAND), scenario, options);
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(result.advice.at(0).name(), "recovery");
+    EXPECT_EQ(result.advice().at(0).name(), "recovery");
 }
 
 TEST(Verdicts, WhatFollowsFromAKnownFindingIsNamed) {
@@ -113,8 +112,7 @@ TEST(Verdicts, NobodyNeedsToLeadOnceAMajorityHasLostItsDisks) {
         cluster.world().inject(sim::OnMachines{NodeSet::of(lost), Wipe{}});
         Finding stall = make_finding(Verdict::liveness, "recovery.no_leader", "");
         stall.facts = facts_of_stall(cluster);
-        RunResult result;
-        Judge{}.admit(stall, result);
+        const RunResult result = Judge{}.rule({stall});
         EXPECT_EQ(exempt(result), lost == node(1) ? "" : "recovery.lost_majority ");
     }
 }
@@ -142,8 +140,7 @@ TEST(Verdicts, EndlessElectionsAreAdviceOnlyInASlowSetup) {
 
 TEST(Verdicts, WasteIsAdvice) {
     for (const char* id : {"audit_flow_control.window", "budget.traffic"}) {
-        RunResult result;
-        Judge{}.admit(make_finding(Verdict::expectation, id, ""), result);
+        const RunResult result = Judge{}.rule({make_finding(Verdict::expectation, id, "")});
         EXPECT_EQ(gravity_of(result.findings.at(0)), "advice");
     }
 }
@@ -158,9 +155,7 @@ RunResult probed(const std::function<void(kv::Cluster&, NodeId)>& meanwhile) {
     cluster.world().inject(sim::OnMachines{NodeSet::of(silent), Pause{}});
     meanwhile(cluster, silent);
     while (!check->advance()) cluster.step();
-    RunResult result;
-    Judge{}.admit(check->failure.value(), result);
-    return result;
+    return Judge{}.rule({check->failure.value()});
 }
 
 TEST(Verdicts, AProbeEndsWhenItsPremiseIsGone) {
@@ -184,15 +179,15 @@ RunResult probed_to_the_end(const std::function<void(kv::Cluster&)>& meanwhile) 
     cluster.world().inject(sim::OnMachines{NodeSet::of(node(4)) | NodeSet::of(node(5)), Pause{}});
     while (!cluster.lasting_leader()) cluster.step();
     const auto check = check_each_member(setup, cluster);
-    RunResult result;
+    Reports reports;
     do {
         const Time moment = cluster.world().now() + seconds(1);
         for (bool has_acted = false; !check->advance(); cluster.step())
             if (cluster.world().now() >= moment && !std::exchange(has_acted, true))
                 meanwhile(cluster);
-        Judge{}.admit(std::exchange(check->failure, std::nullopt).value(), result);
-    } while (result.findings.empty() && check->resume());
-    return result;
+        reports.emplace_back(std::exchange(check->failure, std::nullopt).value());
+    } while (Judge{}.failures_in(reports).empty() && check->resume());
+    return Judge{}.rule(reports);
 }
 
 TEST(Verdicts, NewLeadersExcuseASilentMemberOnlyTwice) {

@@ -200,18 +200,18 @@ class Replay {
             return finding.id == failure_.saved.finding.id ||
                    finding.aliases.signature == failure_.saved.finding.id;
         };
-        for (const scenarios::ExcusedFinding& excused : result.excused)
+        for (const scenarios::RuledFinding& excused : result.excused())
             if (is_saved(excused.finding)) return true;
         // A correct Raft may get advice with the same ID elsewhere in a long run.
         const sim::Seq event = failure_.saved.finding.event;
-        for (const scenarios::Finding& advice : result.advice)
+        for (const scenarios::Finding& advice : result.advice())
             if (is_saved(advice) && (event == 0 || advice.event == event)) return true;
         // --known may cover the failure although this run doesn't have it. So try a made-up result
         // that has only this failure.
         RunResult saved;
         saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.finding.id, "")};
         ignore_known(saved, options_.known);
-        return !saved.known.empty();
+        return !saved.excused().empty();
     }
 
     // Prints how many decisions of the saved trace, up to its failure, today's run still has. If

@@ -168,9 +168,9 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
     else if (last && last->verdict != Verdict::passed)
         print_err("{}: {} is {}, which can't be shrunk: {}\n", name, campaign::to_text(file.seeds),
                   name_of(last->verdict), last->findings.front().sentence);
-    else if (last && !last->advice.empty())
+    else if (last && !last->advice().empty())
         print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name,
-                  campaign::to_text(file.seeds), last->advice.front().id);
+                  campaign::to_text(file.seeds), last->advice().front().id);
     else
         print_err("{}: {} passes, so there is nothing to shrink\n", name,
                   campaign::to_text(file.seeds));

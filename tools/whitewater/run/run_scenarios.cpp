@@ -29,9 +29,7 @@ namespace {
 // Returns the result without its notes on skipped checks. They are the same in each run, so the
 // summary lists them once.
 RunResult without_skipped(RunResult result) {
-    std::vector<scenarios::Exemption> skipped;
-    exempt_skipped(result.skipped, skipped);
-    for (const scenarios::Exemption& exemption : skipped) std::erase(result.exemptions, exemption);
+    std::erase_if(result.exemptions, std::mem_fn(&scenarios::Exemption::is_skipped_check));
     return result;
 }
 
@@ -233,7 +231,8 @@ class Runner final : campaign::RunSource {
         }
         const auto upgrade = has_new_id ? verdict_on_upgrade(record) : std::nullopt;
         if (options_.json) print_json(result, upgrade);
-        if (!first_expected_ && tally().exemptions.contains(scenarios::expected_violation)) {
+        if (!first_expected_ &&
+            tally().exempt(scenarios::ExemptionKind::expected_violation) != nullptr) {
             first_expected_ = result;
             write_files(result, campaign::RunFiles::Rank::shows_the_bug);
         }
@@ -378,7 +377,7 @@ class Runner final : campaign::RunSource {
         if (!prints_runs()) return;
         print_out("passed  {}  violated {} as expected, first with seed {} ({} of {} runs)\n",
                   name(), scenario().setup.must->property, first.seed,
-                  tally().exemptions.at(scenarios::expected_violation).runs, tally().runs);
+                  tally().exempt(scenarios::ExemptionKind::expected_violation)->runs, tally().runs);
         if (prints_details() && !options_.explain)
             print_out("  {}\n", first.findings.front().sentence);
         files_.explain({first.seed, current_});

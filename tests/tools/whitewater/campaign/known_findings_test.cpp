@@ -24,7 +24,7 @@ TEST(KnownFindings, DoNotHideOthers) {
 
     sim::Trace again;
     const scenarios::RunResult rest = run_ignoring({first}, again);
-    EXPECT_EQ(rest.known, std::set<std::string>{first});
+    EXPECT_EQ(rest.known_words(), std::set<std::string>{first});
     ASSERT_FALSE(rest.findings.empty());
     const kv::OfflineJudgement judged = kv::judge_offline(again);
     ASSERT_FALSE(judged.findings.is_empty());

@@ -142,7 +142,7 @@ TEST(Confirm, FindsStateThatARunKeepsForTheNext) {
     campaign::ScenarioTask knowing = task;
     knowing.options.known = {"determinism: keeps state from one run to the next"};
     campaign::confirm_in_new_process(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
-    EXPECT_EQ(excused.known, knowing.options.known);
+    EXPECT_EQ(excused.known_words(), knowing.options.known);
     EXPECT_EQ(excused.findings.at(0).id, "exit.in_input");
 
     campaign::confirm_in_new_process(scenarios, task, {0, outcome->seed, nullptr}, result);

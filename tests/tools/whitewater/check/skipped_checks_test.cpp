@@ -76,7 +76,9 @@ TEST(SkippedChecks, AreNotMentionedIfThereAreNone) {
 
 TEST(SkippedChecks, AreTheSameInTheTrace) {
     const SecretiveRun run;
-    EXPECT_EQ(kv::judge_offline(run.trace).findings.skipped(), run.result.skipped);
+    std::vector<scenarios::Exemption> skipped = run.result.exemptions;
+    std::erase_if(skipped, std::not_fn(&scenarios::Exemption::is_skipped_check));
+    EXPECT_EQ(scenarios::exemptions_for(kv::judge_offline(run.trace).findings.skipped()), skipped);
     const std::string file = temporary_file("trace");
     write_bytes(file, sim::to_binary(run.trace));
     const CommandResult text = result_of(check_command, {file});

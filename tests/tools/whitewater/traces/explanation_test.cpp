@@ -86,7 +86,7 @@ TEST(FindingOfHeader, IsEmptyIfTheRunPassedOrTheVerdictIsUnknown) {
 
 TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
     scenarios::Judgement judgement;
-    judgement.findings = {
+    judgement.result.findings = {
         scenarios::make_finding(scenarios::Verdict::safety, "read_is_confirmed.no_quorum", "")};
     sim::Trace trace = trace_of(1);
     trace.findings = {{.verdict = "safety", .name = "exit", .id = "exit.panic"}};
@@ -109,8 +109,8 @@ TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     const Result<scenarios::Judgement> judged =
         scenarios::judge(trace, file, scenarios::ExplainMode::with_explanation);
     ASSERT_TRUE(bool(judged));
-    ASSERT_FALSE(judged.value().findings.empty());
-    const scenarios::Finding& offline = judged.value().findings.front();
+    ASSERT_FALSE(judged.value().result.findings.empty());
+    const scenarios::Finding& offline = judged.value().result.findings.front();
     const scenarios::Finding& live = run.findings.front();
     EXPECT_EQ(live.verdict, scenarios::Verdict::not_linearizable);
     EXPECT_EQ(offline.event, live.event);

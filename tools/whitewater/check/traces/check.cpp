@@ -27,24 +27,23 @@ using scenarios::Verdict;
 namespace {
 
 Verdict verdict_of(const scenarios::Judgement& judged) {
-    return judged.findings.empty() ? Verdict::passed : judged.findings.front().verdict;
+    return judged.result.findings.empty() ? Verdict::passed
+                                          : judged.result.findings.front().verdict;
 }
 
 // Returns true if the checkers have just found a violation of the same check, whether or not it
 // counts with the present options.
 bool was_found_again(const Finding& reported, const scenarios::Judgement& judged) {
     const auto is_same = [&](const Finding& found) { return found.name() == reported.name(); };
-    return std::ranges::any_of(judged.findings, is_same) ||
-           std::ranges::any_of(judged.advice, is_same) ||
-           std::ranges::any_of(judged.excused,
-                               [&](const auto& excused) { return is_same(excused.finding); });
+    return std::ranges::any_of(judged.result.findings, is_same) ||
+           std::ranges::any_of(judged.result.set_aside, is_same, &scenarios::RuledFinding::finding);
 }
 
 // Completes the checkers' findings, so that the trace gets the verdict of its run. No event shows
 // that n1 has panicked, or that a step has timed out, so those findings come from the header.
 void judge_as_run(const sim::Trace& trace, scenarios::Judgement& judged) {
     scenarios::RunResult result;
-    result.findings = judged.findings;
+    result.findings = judged.result.findings;
     for (Finding& reported : scenarios::findings_of(trace)) {
         // It was the run that the user cut short, and not this command.
         if (reported.verdict == Verdict::interrupted) reported.verdict = Verdict::undecided;
@@ -57,32 +56,20 @@ void judge_as_run(const sim::Trace& trace, scenarios::Judgement& judged) {
     const std::set<std::string> known(trace.known.begin(), trace.known.end());
     ignore_known(result, known);
     // If the checkers have reached that verdict by themselves, their findings stand.
-    if (!judged.findings.empty() && verdict_of(judged) == result.verdict) return;
-    result.figures.omitted = judged.omitted;
+    if (!judged.result.findings.empty() && verdict_of(judged) == result.verdict) return;
+    result.figures.omitted = judged.result.figures.omitted;
     scenarios::Tally tally;
     tally.add(result);
-    judged.findings =
+    judged.result.findings =
         result.findings.empty() ? judge_vacuity(tally, known).findings : result.findings;
 }
 
-std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace,
-                                                const scenarios::Judgement& judged) {
-    std::vector<scenarios::Exemption> list;
-    scenarios::exempt_void(trace, list);
-    exempt_skipped(judged.skipped, list);
-    list.append_range(judged.known);
-    return list;
-}
-
 // Returns the lines about advice, and about which checks ran or were relaxed.
-std::string notes_on(const sim::Trace& trace, const scenarios::Judgement& judged) {
-    scenarios::RunResult result;
-    result.exemptions = exemptions_of(trace, judged);
-    result.figures.checked = judged.checked;
+std::string notes_on(const scenarios::RunResult& result) {
     scenarios::Tally tally;
     tally.add(result);
     return exemption_lines(result.exemptions) + "  " + coverage_line(tally) +
-           advice_lines(judged.advice);
+           advice_lines(result.advice());
 }
 
 // Returns the cause and its events for a user who hasn't asked for the whole story.
@@ -97,19 +84,19 @@ std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
 // passed.
 void print_text(const sim::Trace& trace, const std::string& file,
                 const scenarios::Judgement& judged) {
-    const std::string explanation =
-        tools::to_text(judged.explanation, trace, title_of_explanation(!judged.findings.empty()));
+    const std::string explanation = tools::to_text(
+        judged.explanation, trace, title_of_explanation(!judged.result.findings.empty()));
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
     if (verdict_of(judged) == Verdict::vacuous)
         return print_out("vacuous  {}  {}: {}\n", file, run,
-                         printable(judged.findings.front().sentence));
-    const std::string exemptions = notes_on(trace, judged);
-    if (!judged.findings.empty()) {
+                         printable(judged.result.findings.front().sentence));
+    const std::string exemptions = notes_on(judged.result);
+    if (!judged.result.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
         // Leave out a finding's sentence if a step of the explanation below states it.
-        for (const Finding& finding : scenarios::distinct_findings(judged.findings))
+        for (const Finding& finding : scenarios::distinct_findings(judged.result.findings))
             print_out("  {}: {}{}{}\n", name_of(finding.verdict), printable(finding.name()),
                       scenarios::is_told(finding, judged.explanation)
                           ? ""
@@ -143,13 +130,13 @@ void print_json(const sim::Trace& trace, const std::string& file,
     line["verdict"] = name_of(verdict_of(judged));
     line["exit"] = exit_code(verdict_of(judged));
     line["verdict_of_run"] = trace.verdict;
-    line["exemptions"] = exemptions_json(exemptions_of(trace, judged));
-    line["findings"] = scenarios::findings_json(judged.findings);
-    line["advice"] = scenarios::findings_json(judged.advice);
-    line["known"] = scenarios::excused_json(judged.excused);
-    line["checked"] = scenarios::checks_json(judged.checked);
-    line["not_checked"] = scenarios::skipped_json(judged.skipped);
-    line["void"] = scenarios::void_json(scenarios::void_reason(trace));
+    line["exemptions"] = exemptions_json(judged.result.exemptions);
+    line["findings"] = scenarios::findings_json(judged.result.findings);
+    line["advice"] = scenarios::findings_json(judged.result.advice());
+    line["known"] = scenarios::excused_json(judged.result);
+    line["checked"] = scenarios::checks_json(*judged.result.figures.checked);
+    line["not_checked"] = scenarios::skipped_json(judged.result.exemptions);
+    line["void"] = scenarios::void_json(judged.result.exemptions);
     line["explanation"] = scenarios::sentences_json(judged.explanation.sentences);
     print_json_lines(scenarios::json_line(line));
 }
@@ -180,6 +167,9 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
         return Verdict::usage;
     }
     judge_as_run(trace, *judged);
+    std::vector<scenarios::Exemption>& exemptions = judged->result.exemptions;
+    if (const auto lost_disks = scenarios::void_exemption(trace))
+        exemptions.insert(exemptions.begin(), *lost_disks);
     report_refuted_steps(judged->explanation, file);
     if (format == ResultFormat::json)
         print_json(trace, file, *judged);

@@ -54,7 +54,7 @@ Result<Baseline> Baseline::parse(std::string_view text, const std::string& file)
 // exceeds by itself. If most of a budget's cases were needless, it counts in a second row, too.
 void Baseline::add(const campaign::RunRecord& record) {
     std::set<std::string> rows;
-    for (const scenarios::Finding& advice : record.result.advice) rows.insert(advice.id);
+    for (const scenarios::Finding& advice : record.result.advice()) rows.insert(advice.id);
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
         const scenarios::Budget& budget = scenarios::all_budgets()[i];
         const auto [needless, cases] = record.counts[i].cost;

@@ -55,7 +55,7 @@ class UnexcusedBase final : public scenarios::RaftVersion {
         std::vector<RunResult> results = base_.run(trials);
         for (RunResult& result : results)
             for (const scenarios::Exemption& excuse : result.exemptions)
-                if (excuse.id == scenarios::calm_not_checked)
+                if (excuse.is(scenarios::ExemptionKind::calm_not_checked))
                     result.findings.push_back(
                         make_finding(scenarios::Verdict::liveness, excuse.what, excuse.reason));
         return results;
@@ -156,7 +156,7 @@ class CalmComparison {
 
     void add(const scenarios::RunId& run, const RunResult& result) {
         events_ += result.figures.records;
-        for (const std::string& word : result.known)
+        for (const std::string& word : result.known_words())
             if (is_calm_id(word) && shown_ids_.insert(word).second) example_for(run);
         for (const scenarios::Finding& finding : result.findings)
             if (!gravity_of(finding).empty())

@@ -135,7 +135,8 @@ std::string ChangeSummary::changed_runs_text(const campaign::Digest& digest) con
     const std::string runs =
         counted(repeated, "run") + (repeated < digest.runs ? " rerun on the base" : "");
     // The base repeats no run with a known failure, and the change may have altered just those.
-    const bool has_known = summary_.total().exemptions.contains("kept.known_cause");
+    const bool has_known =
+        summary_.total().exempt(scenarios::ExemptionKind::known_cause) != nullptr;
     if (altered > 0 || has_known || repeated == 0)
         return fmt::format("the change altered {} of {}", altered, runs);
     return fmt::format(

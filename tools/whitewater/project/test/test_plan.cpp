@@ -292,7 +292,7 @@ class TestPlanner {
                 if (why == why_missing_.end()) return false;
                 untried.examples.push_back(example);
                 plan_.why_untried.push_back(
-                    {scenarios::not_applicable, example.folder,
+                    {id_of(scenarios::ExemptionKind::inapplicable_scenario), example.folder,
                      "this kept failure can't be tried without its old version: " + why->second});
                 return true;
             });

@@ -241,7 +241,8 @@ void TestRuns::run_scenarios() {
         take(std::move(record), answer.result);
         if (pipeline_.has_failed_fast()) return campaign::AfterRun::nothing;
         // One run with the expected violation is enough, so skip the scenario's other seeds.
-        if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
+        if (summary.tally(run.scenario).exempt(scenarios::ExemptionKind::expected_violation) !=
+            nullptr)
             return campaign::AfterRun::scenario;
         if (scenario.setup.must && run.seed == seeds.last)
             summary.add_unmet_must_violate(
