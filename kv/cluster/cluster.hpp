@@ -11,13 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/client/client.hpp"
-#include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/operation_tracker.hpp"
-#include "kv/cluster/observers/server_view.hpp"
-#include "kv/cluster/observers/trace_emitter.hpp"
-#include "kv/replica/replica.hpp"
-#include "raft/invariants/safety/safety.hpp"
+#include "kv/cluster/monitor.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/world/world.hpp"
@@ -28,14 +22,6 @@ namespace whitewater::kv {
 using ConsensusFactory =
     std::function<std::unique_ptr<raft::Consensus>(const raft::Settings& settings)>;
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings);
-
-// Hears what servers and clients report, without the cost of a trace.
-class ClusterObserver {
-  public:
-    virtual ~ClusterObserver() = default;
-    virtual void on_observation(const raft::Observation& said) = 0;
-    virtual void on_result(OperationId op, const OperationResult& result, Time now) = 0;
-};
 
 struct ClusterSettings {
     std::uint32_t nodes = 5;     // voters n1.., 1..63
@@ -63,10 +49,11 @@ struct ClusterSettings {
 
 class ForcedCluster;
 
-class Cluster final : public ReplicaListener, public ClientListener {
+// Starts the servers and clients, and acts on them. Its Monitor follows what they do.
+class Cluster {
   public:
     explicit Cluster(const ClusterSettings& settings);
-    ~Cluster() override;
+    ~Cluster();
     Cluster(const Cluster&) = delete;
 
     sim::World& world() { return world_; }
@@ -95,10 +82,6 @@ class Cluster final : public ReplicaListener, public ClientListener {
         return failed_consensus_;
     }
 
-    // Counts the changes of servers and clients that a condition could notice. Conditions about
-    // messages and fired faults can change without it.
-    std::uint64_t changes() const { return changes_; }
-
     // -- Administration ---------------------------------------------------------------------------
     // REQUIRES for these two: the server is up, and it isn't paused.
     void take_snapshot(NodeId node);
@@ -106,7 +89,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // Tells the checkers what the administrator is about to ask for.
     void requested(const raft::MemberRequest& request) {
         ever_wanted_ = ever_wanted_ | request.voters | request.learners;
-        safety_.requested(request);
+        monitor_->safety().requested(request);
     }
     // Returns why no new cluster can be forced from this server now, such as "it is no voter", or
     // null.
@@ -122,11 +105,6 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool replace(NodeId node);
     // Returns the settings that the server gets from its next start on.
     raft::Settings& next_start_of(NodeId node) { return next_starts_.at(node); }
-    // Calls `actor` after each election and each committed configuration. May be null.
-    void notify(sim::Actor* actor) { notified_ = actor; }
-    // Calls `look` just before a leader steps down at the instant of its election. Both may happen
-    // in one event, so that nobody who looks between events would see it lead.
-    void on_brief_leader(std::function<void()> look) { look_at_brief_leader_ = std::move(look); }
     const ClusterSettings& settings() const { return settings_; }
 
     // -- Clients ----------------------------------------------------------------------------------
@@ -137,33 +115,30 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // ones.
     void abandon_operations();
     // Marks all later operations as those that Whitewater adds in the liveness phase.
-    void begin_final_operations() { operations_.begin_final_operations(); }
+    void begin_final_operations() { monitor_->operations().begin_final_operations(); }
     // Adds one client for the liveness phase and returns its ordinal. Call it at most once.
     std::uint32_t add_probe_client();
 
     // -- Queries of conditions --------------------------------------------------------------------
+    const ClusterState& seen() const { return monitor_->seen(); }
     NodeSet servers() const { return servers_; }  // members or not, but no lost ones
     NodeSet with_old_version() const { return with_old_version_; }  // at their latest start
-    const Membership& membership() const { return membership_; }
+    const Membership& membership() const { return seen().membership; }
     // Returns the latest committed configuration.
     const raft::Configuration& configuration() const {
-        return membership_.committed().configuration;
+        return seen().membership.committed().configuration;
     }
     NodeSet running_members() const { return up() & configuration().members(); }
     NodeSet clients() const { return clients_; }
-    NodeSet up() const { return up_ & servers_; }
+    NodeSet up() const { return seen().up & servers_; }
     // Returns the servers that are down because they have left the cluster.
     NodeSet departed() const { return departed_; }
-    // Returns the servers that have said that the cluster has formed. Only some guests do.
-    NodeSet formed() const { return formed_; }
-    const ServerView& view(NodeId node) const { return views_[node]; }
-    bool is_leader(NodeId node) const { return leaders_.contains(node); }
+    const ServerView& view(NodeId node) const { return seen().servers[node]; }
+    bool is_leader(NodeId node) const { return seen().leaders.contains(node); }
     // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
     // is up and believes that it leads.
     std::optional<NodeId> leader(NodeSet among) const;
-    std::uint32_t leader_count() const { return (leaders_ & servers_).size(); }
-    // Returns the last other server that was elected before the latest one; empty if none was.
-    NodeSet former_leader() const { return former_leader_; }
+    std::uint32_t leader_count() const { return (seen().leaders & servers_).size(); }
     bool log_holds(NodeId node, std::string_view value) const;
     // Returns true if `node` knows that an entry with this value is committed.
     bool has_committed(NodeId node, std::string_view value) const;
@@ -173,130 +148,55 @@ class Cluster final : public ReplicaListener, public ClientListener {
     const raft::Consensus& consensus(NodeId node) const {
         return replicas_[node.value]->consensus();
     }
-    // Returns true if the leader has appended nothing, an election timeout after it won. It can't
-    // commit anything then (§3.6.2), or remove what a follower has beyond the end of its log.
-    bool has_idle_leader() const;
-    // Returns the leader, unless it is still changing the members or may be about to hand over. A
-    // learner that was elected doesn't have to.
-    std::optional<NodeId> lasting_leader() const;
-    // Returns the running members that the leader has to bring up to date.
-    NodeSet converging_members() const;
-    // Returns true if there is one leader, and all running members have the same term, log, and
-    // state and have applied everything. An idle leader only has to pass on its log, and what it
-    // has applied.
-    bool is_converged() const;
-    bool is_converged_except(NodeSet excused) const;
-    // Returns true if some server has asked for pre-votes.
-    bool has_seen_pre_vote() const { return has_seen_pre_vote_; }
 
     // -- The record of the run --------------------------------------------------------------------
-    const OperationTracker& operations() const { return operations_; }
-    const raft::SafetyChecker& safety() const { return safety_; }
-    TraceEmitter& emitter() { return emitter_; }
+    Monitor& monitor() { return *monitor_; }
+    const OperationTracker& operations() const { return monitor_->operations(); }
+    const raft::SafetyChecker& safety() const { return monitor_->safety(); }
+    TraceEmitter& emitter() { return monitor_->emitter(); }
     // Returns the first broken property; null if there is none.
-    const raft::Violation* first_property() const { return safety_.findings().first_property(); }
-    // Runs the final durability check. REQUIRES: is_converged().
+    const raft::Violation* first_property() const { return safety().findings().first_property(); }
+    // Runs the final durability check. REQUIRES: is_converged(*this).
     void check_converged();
-    std::uint64_t largest_snapshot() const { return largest_snapshot_; }  // in bytes, so far
-    std::uint64_t elections() const { return elections_; }
-    raft::EntryId last_proposal() const { return last_proposal_; }  // that a leader has appended
-    // Returns the first few different ones of each kind.
-    const std::vector<raft::Notice>& notices() const { return notices_; }
-    // Returns what the servers have stored with ReplicaListener::run_memo().
-    const std::any& memo() const { return run_memo_; }
-
-    void on_observation(const raft::Observation& observation) override;
-    void on_sent(const raft::SentMessage& message, sim::Seq sent) override;
-    void on_proposed(NodeId node, raft::EntryId entry, const Command& command) override;
-    void on_applied(NodeId node, raft::EntryId entry, const Command& command,
-                    Store::Taken taken) override;
-    void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
-    void on_received(NodeId node, NodeId from) override;
-    void on_read_index(const raft::ServedRead& read) override;
-    raft::Index last_acknowledged() const override { return last_acknowledged_; }
-    sim::Seq last_event() override { return world_.recorder().last(); }
-    const raft::SafetyChecker* checker() const override { return &safety_; }
-    void on_election_due(NodeId node, LocalTime due) override;
-    void on_lease(NodeId node, std::optional<LocalTime> end) override;
-    void on_snapshot(std::uint64_t size) override;
-    void on_stopped(NodeId node) override;
-    void on_left(NodeId node) override;
-    void on_formed(NodeId node) override { formed_.insert(node); }
-    void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
-    void on_notice(const raft::Notice& notice) override;
-    void on_observed(const raft::SequenceItem& item) override;
-    std::any* run_memo() override { return &run_memo_; }
-    void on_invoke(NodeId client, const Task& task) override;
-    void on_result(NodeId client, const Task& task, const OperationResult& result) override;
+    std::uint64_t elections() const { return seen().elections; }
 
   private:
     friend class ForcedCluster;
 
-    struct Lease {
-        LocalTime end;
-        Time reported;
-    };
-
-    void report_lease(NodeId node, Time end);
-    void report_moved_leases();
-    bool has_settled() const;
-    bool ends_brief_leadership(const raft::Observation& said) const;
-    void look_before(const raft::Observation& said);
-    void follow_with_facts(const raft::Observation& said);
-    void follow_leaders_and_members(const raft::Observation& said);
-    void note_role_of(NodeId node);
-    void members_changed();
-    void report_replaced(NodeId node);
     void note_start(const raft::Settings& start);
     void add_server(NodeId id);
     void add_client(NodeId id);
-    void report_new_violations();
+    void point_clients_to(const raft::Configuration& committed);
 
     ClusterSettings settings_;
+
+    // The servers that exist, and what became of them.
     NodeSet servers_;
-    NodeSet clients_;
-    NodeSet up_, leaders_;  // as in `views_`; conditions ask after each event
+    NodeSet ever_wanted_;  // as members, at first or by a request
     NodeSet departed_;
-    NodeSet formed_;
-    ServerViews views_;
-    Membership membership_;
-    std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
+    std::vector<Replica*> replicas_;         // by NodeId; null while down
+    std::unique_ptr<ForcedCluster> forced_;  // null until a cluster is forced
+
+    // Each start of a server reads or changes these.
     std::map<NodeId, raft::Settings> next_starts_;
+    std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
     NodeSet with_old_version_;
-    std::map<NodeId, Lease> leases_;
-    raft::EntryId last_proposal_;
-    raft::Index last_acknowledged_;
-    NodeId last_elected_;
-    NodeSet former_leader_;
-    raft::Term last_led_;  // the highest term that had a leader
-    Time unsettled_at_;    // by an election or a committed configuration
-    bool has_seen_pre_vote_ = false;
-    sim::Actor* notified_ = nullptr;
-    std::function<void()> look_at_brief_leader_;
-    Time elected_at_;                 // of `last_elected_`
-    std::vector<Replica*> replicas_;  // by NodeId; null while down
-    std::vector<Client*> client_of_;  // by NodeId
-    OperationTracker operations_;
-    raft::SafetyChecker safety_;
-    std::uint64_t changes_ = 0;
-    std::uint64_t largest_snapshot_ = 0;
-    std::uint64_t elections_ = 0;
     std::size_t forgetful_starts_ = 0;  // that the checkers know of
-    std::size_t violations_reported_ = 0;
+
+    // The clients, which never crash.
+    NodeSet clients_;
+    std::vector<Client*> client_of_;            // by NodeId
+    std::unique_ptr<Connections> connections_;  // only if the servers have their own state
+
+    // Each of these can end step().
+    sim::Horizon horizon_;
     std::optional<CheckFailure> failed_check_;
     std::optional<raft::ConsensusFailure> failed_consensus_;
-    std::vector<raft::Notice> notices_;
-    std::unique_ptr<Connections> connections_;  // only if the servers have their own state
-    NodeSet ever_wanted_;                       // as members, at first or by a request
-    // When some server first reported each commit index; only if they have their own state.
-    std::vector<std::pair<raft::Index, Time>> commit_times_;
-    std::unique_ptr<ForcedCluster> forced_;  // null until a cluster is forced
-    std::any run_memo_;
-    sim::Horizon horizon_;
-    bool is_ending_ = false;
-    // After the members above, which its processes use, so it is destroyed before them.
+
+    // The world comes last, because its processes use all of the above until they are destroyed.
+    // But the monitor needs the world, so the constructor's body creates it.
+    std::optional<Monitor> monitor_;
     sim::World world_;
-    TraceEmitter emitter_;
 };
 
 }  // namespace whitewater::kv

@@ -24,25 +24,26 @@ bool may_be_blank(const ServerView& server) {
 // entries that nobody has committed, to a state that ends with its process.
 class ForcedCluster::ToolListener final : public ReplicaListener {
   public:
-    explicit ToolListener(ForcedCluster& forced) : forced_(forced), cluster_(forced.cluster_) {}
+    explicit ToolListener(ForcedCluster& forced)
+        : forced_(forced), monitor_(forced.cluster_.monitor()) {}
 
     void on_observation(const raft::Observation& said) override {
         if (forced_.recorded_commit_) return;
         if (said.kind == raft::ObservationKind::commit_advanced)
             forced_.recorded_commit_ = said.entry.index;
         else
-            cluster_.on_observation(said);
+            monitor_.on_observation(said);
     }
     // If a crash has cut the tool's last actions short, it must run again.
     void on_left(NodeId node) override {
-        sim::World& world = cluster_.world();
+        sim::World& world = forced_.cluster_.world();
         if (world.is_up(node)) world.call_at(world.now(), forced_, tool_has_ended);
     }
-    void on_stopped(NodeId node) override { cluster_.on_stopped(node); }
-    void on_stall(NodeId node, Duration lasting) override { cluster_.on_stall(node, lasting); }
-    void on_notice(const raft::Notice& notice) override { cluster_.on_notice(notice); }
-    void on_snapshot(std::uint64_t size) override { cluster_.on_snapshot(size); }
-    std::any* run_memo() override { return cluster_.run_memo(); }
+    void on_stopped(NodeId node) override { monitor_.on_stopped(node); }
+    void on_stall(NodeId node, Duration lasting) override { monitor_.on_stall(node, lasting); }
+    void on_notice(const raft::Notice& notice) override { monitor_.on_notice(notice); }
+    void on_snapshot(std::uint64_t size) override { monitor_.on_snapshot(size); }
+    std::any* run_memo() override { return monitor_.run_memo(); }
 
     void on_sent(const raft::SentMessage&, sim::Seq) override {}
     void on_proposed(NodeId, raft::EntryId, const Command&) override {}
@@ -52,7 +53,7 @@ class ForcedCluster::ToolListener final : public ReplicaListener {
 
   private:
     ForcedCluster& forced_;
-    Cluster& cluster_;
+    Monitor& monitor_;
 };
 
 // A server that gets only the messages that admits() lets through.
@@ -117,7 +118,7 @@ std::unique_ptr<Replica> ForcedCluster::make_replica(sim::Machine& machine, raft
         ++forced_starts_;
         unread_keys_ = keys_;
     }
-    ReplicaListener* listener = &cluster_;
+    ReplicaListener* listener = &cluster_.monitor();
     if (is_tool) listener = tool_listener_.get();
     auto replica = std::make_unique<GuardedReplica>(
         machine, cluster_.settings().consensus(settings), *listener, store);
@@ -141,21 +142,7 @@ void ForcedCluster::begin_again() {
     sim::World& world = cluster_.world();
     for (const NodeId id : cluster_.servers()) world.kill_process(id);
     stage_ = Stage::reading;
-
-    raft::Observation forced;
-    forced.kind = raft::ObservationKind::forced;
-    forced.node = survivor_;
-    forced.peer = reader_;
-    forced.entry.index = recorded_commit_.value_or(raft::Index{});
-    const Time kept_until = first_commit_after(forced.entry.index);
-    forced.hash = static_cast<std::uint64_t>(kept_until.us);
-    cluster_.operations_.begin_again(reader_, kept_until);
-    cluster_.on_observation(forced);
-    cluster_.members_changed();
-    cluster_.commit_times_.clear();
-    cluster_.last_proposal_ = {};
-    cluster_.last_acknowledged_ = {};
-    cluster_.last_led_ = {};
+    cluster_.monitor().report_forced(survivor_, recorded_commit_.value_or(raft::Index{}), reader_);
 
     for (const linearizability::Operation& operation : cluster_.operations().history().operations())
         if (operation.request.kind != OperationKind::call) keys_.emplace(operation.request.key);
@@ -166,14 +153,6 @@ void ForcedCluster::begin_again() {
     for (const NodeId spare : cluster_.servers() - NodeSet::of(survivor_))
         world.replace_machine(spare, {}, [] {});
     read_next_key();
-}
-
-// Returns the time before which each answer was about the log up to `index`; 0 if that is unknown.
-Time ForcedCluster::first_commit_after(raft::Index index) const {
-    if (cluster_.commit_times_.empty()) return {};
-    for (const auto& [committed, time] : cluster_.commit_times_)
-        if (committed > index) return time;
-    return cluster_.world().now() + microseconds(1);
 }
 
 // No operation may belong to the histories of both clusters.
@@ -220,7 +199,7 @@ const char* Cluster::obstacle_to_force(NodeId survivor) const {
     if (is_being_forced()) return "the last quorum-loss recovery has not finished yet";
     if (!configuration().voters().contains(survivor)) return "it is no voter";
     if (world_.lost_disks().all().contains(survivor)) return "it has lost its disk";
-    if (elections_ == 0) return "the cluster has never had a leader";
+    if (elections() == 0) return "the cluster has never had a leader";
     if (!settings_.traits.hides_log && may_be_blank(view(survivor)))
         return "its disk may still be blank";
     // The last address belongs to add_probe_client().

@@ -35,7 +35,6 @@ class ForcedCluster final : public sim::Actor {
     class GuardedReplica;
 
     void begin_again();
-    Time first_commit_after(raft::Index index) const;
     void end_open_operations();
     void read_next_key();
     void keep_survivor_running();

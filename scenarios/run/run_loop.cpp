@@ -128,7 +128,7 @@ bool RunLoop::await_formation() {
     const Time end = std::min(limit, options_.until.value_or(limit));
     const NodeSet members = cluster_.configuration().members();
     while (!is_finished()) {
-        const NodeSet missing = members - cluster_.formed();
+        const NodeSet missing = members - cluster_.seen().formed;
         if (missing.is_empty()) {
             steps_.count_time_from_now();
             formed_at_ = cluster_.world().now();

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/cluster/convergence.hpp"
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/run/conditions/evaluation.hpp"
@@ -141,8 +142,8 @@ struct Evaluator {
     // same term and the same empty log, although n2 is a candidate until the first heartbeat
     // arrives.
     bool operator()(const Converged&) const {
-        const bool agree = cluster.is_converged();
-        for (const NodeId id : agree ? cluster.converging_members() : NodeSet()) {
+        const bool agree = is_converged(cluster);
+        for (const NodeId id : agree ? converging_members(cluster) : NodeSet()) {
             if (role_of(cluster.view(id)) != Role::candidate) continue;
             evaluation.saw([&] { return name_of(id) + " is still a candidate"; });
             return false;

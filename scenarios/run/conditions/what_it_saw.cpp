@@ -1,5 +1,6 @@
 // Describes the state of several nodes in one clause.
 #include "scenarios/run/conditions/what_it_saw.hpp"
+#include "kv/cluster/convergence.hpp"
 
 #include <fmt/format.h>
 
@@ -45,20 +46,20 @@ std::string describe_leaders(const kv::Cluster& cluster) {
 // term, the log, the commit index, and the applied index.
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return describe_leaders(cluster);
-    if (cluster.is_converged()) return "all running nodes agree";
-    if (!cluster.lasting_leader())
+    if (is_converged(cluster)) return "all running nodes agree";
+    if (!lasting_leader(cluster))
         return cluster.membership().is_changing() ? "a membership change is not complete"
                                                   : "the leader is no voter";
     // There is exactly one leader, or the first line would have returned.
     const kv::ServerView& leader = cluster.view(*cluster.leader(cluster.servers()));
     using View = kv::ServerView;
     const auto differs = [&](auto field) {
-        for (const NodeId id : cluster.converging_members())
+        for (const NodeId id : converging_members(cluster))
             if (cluster.view(id).*field != leader.*field) return true;
         return false;
     };
     const auto compared = [&cluster](const char* format, auto field) {
-        return describe_each(cluster.converging_members(), [&](NodeId id) {
+        return describe_each(converging_members(cluster), [&](NodeId id) {
             const std::uint64_t value = (cluster.view(id).*field).value;
             return NodePredicate::has(fmt::format(fmt::runtime(format), value));
         });
@@ -66,7 +67,7 @@ std::string convergence(const kv::Cluster& cluster) {
     const std::string of_whole_log = fmt::format(" of {}", leader.last.value);
 
     if (differs(&View::term))
-        return describe_each(cluster.converging_members(), [&](NodeId id) {
+        return describe_each(converging_members(cluster), [&](NodeId id) {
             return NodePredicate::has(fmt::format("term {}", cluster.view(id).term));
         });
     // Without a log in view, only the applied entries can be compared with the commit index.

@@ -76,7 +76,7 @@ EmptyStep without_effect(const Step& step, std::string reason) {
 }  // namespace
 
 Administrator::~Administrator() {
-    cluster_.notify(nullptr);
+    cluster_.monitor().notify(nullptr);
     cluster_.world().cancel_calls(*this);
 }
 
@@ -157,7 +157,7 @@ void Administrator::work() {
         job = is_over ? jobs_.erase(job) : job + 1;
     }
     world.set_cause(cause);
-    cluster_.notify(jobs_.empty() ? nullptr : this);
+    cluster_.monitor().notify(jobs_.empty() ? nullptr : this);
     if (jobs_.empty() || std::exchange(is_timer_set_, true)) return;
     world.call_at(world.now() + cluster_.settings().raft.heartbeat, *this, timer);
 }

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "kv/cluster/convergence.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/faults/elect.hpp"
@@ -42,7 +43,7 @@ class EachVoter final : public ServiceCheck {
         } else if (cluster_.leader(cluster_.servers()) == voter_) {
             has_led_ = true;
             probe_.ask(voter_);
-        } else if (cluster_.is_converged()) {
+        } else if (is_converged(cluster_)) {
             campaign_.emplace(cluster_, setup_, voter_, limit_->deadline() - now);
             term_before_campaign_ = cluster_.view(voter_).term;
         }
@@ -135,7 +136,7 @@ class EachMember final : public ServiceCheck {
     EachMember(const Setup& setup, kv::Cluster& cluster)
         : cluster_(cluster),
           limit_(setup, cluster, Patience::usual),
-          waiting_(cluster.converging_members() - cluster.world().lost_disks().all()) {
+          waiting_(converging_members(cluster) - cluster.world().lost_disks().all()) {
         // Don't ask the leader, which has just served the clients during the recovery.
         waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));
     }
@@ -144,7 +145,7 @@ class EachMember final : public ServiceCheck {
         if (is_open_) return false;
         const bool is_late = cluster_.world().now() >= limit_.deadline();
         // Once all members were asked, wait for convergence, which the next check needs.
-        if (waiting_.is_empty()) return is_late || cluster_.is_converged();
+        if (waiting_.is_empty()) return is_late || is_converged(cluster_);
         if (is_late)
             failure = found_now(no_answer_finding(), cluster_.world());
         else

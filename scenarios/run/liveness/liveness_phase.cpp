@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kv/cluster/convergence.hpp"
 #include "raft/interface/configuration.hpp"
 #include "raft/invariants/judge/table.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
@@ -236,7 +237,7 @@ void LivenessPhase::prepare(const Setup& setup) {
 // entries or change members until somebody writes.
 void LivenessPhase::tend() {
     stop_removed_servers();
-    if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
+    if (clients_.are_done() && has_idle_leader(cluster_)) clients_.write_again();
     clients_.watch_commits();
     // Clients that have slowed down may be why nothing happens. They can be hurried only after
     // their initial read.
@@ -254,7 +255,7 @@ void LivenessPhase::tend() {
 // guest may lack PreVote whatever the scenario says, so we rely on having seen a pre-vote.
 void LivenessPhase::stop_removed_servers() {
     if (has_core_) widen_core();
-    const bool has_pre_vote = has_pre_vote_ && cluster_.has_seen_pre_vote();
+    const bool has_pre_vote = has_pre_vote_ && cluster_.seen().has_pre_votes;
     const NodeSet down = required_ - cluster_.up();
     if (has_pre_vote && down.is_empty()) return;
     // `needed` servers may still be members of some configuration in use. `wanted` ones are those
@@ -290,8 +291,8 @@ NodeSet LivenessPhase::missing_members() const {
 bool LivenessPhase::is_over() const {
     // A server with damaged files may run on without ever catching up.
     return clients_.are_done() && administrator_.open_requests() == 0 &&
-           !cluster_.has_idle_leader() &&
-           cluster_.is_converged_except(cluster_.world().damaged_machines()) &&
+           !has_idle_leader(cluster_) &&
+           is_converged(cluster_, cluster_.world().damaged_machines()) &&
            missing_members().is_empty();
 }
 
@@ -316,7 +317,7 @@ bool LivenessPhase::is_replicated() {
     const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
     if (!leader || !lagging_behind(*leader).is_empty()) return false;
     const kv::ServerView& view = cluster_.view(*leader);
-    return cluster_.has_idle_leader() ||
+    return has_idle_leader(cluster_) ||
            (administrator_.open_requests() == 0 && view.applied == view.last);
 }
 

@@ -83,7 +83,7 @@ void RecoveryLimit::add(const char* variant, Duration time, const std::string& r
 }
 
 Duration RecoveryLimit::time_for_snapshots() const {
-    return time_per_chunk_ * static_cast<std::int64_t>(cluster_.largest_snapshot() / chunk_);
+    return time_per_chunk_ * static_cast<std::int64_t>(cluster_.seen().largest_snapshot / chunk_);
 }
 
 void RecoveryLimit::watch_progress() {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "kv/cluster/convergence.hpp"
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/liveness/liveness_phase.hpp"
@@ -23,7 +24,7 @@ class ReadBack final : public ServiceCheck {
         : cluster_(cluster),
           limit_(setup, cluster, patience),
           timeout_(limit_.usual() / 8),
-          waiting_(cluster.converging_members()) {
+          waiting_(converging_members(cluster)) {
         constexpr std::size_t most_keys = 100;
         for (const auto& operation : cluster.operations().history().operations())
             if (keys_.size() < most_keys) keys_.emplace(operation.request.key);
@@ -136,7 +137,7 @@ class OpenWrite final : public ServiceCheck {
         const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
         if (!leader) return true;
         const kv::ServerView& view = cluster_.view(*leader);
-        const raft::EntryId write = cluster_.last_proposal();
+        const raft::EntryId write = cluster_.seen().last_proposal;
         // Only a write of the leader's own term that is in its log has to commit by itself.
         if (write.term != view.term || view.term_at(write.index) != write.term) return true;
         if (std::max(view.committed, view.applied) >= write.index) return true;

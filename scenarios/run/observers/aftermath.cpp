@@ -173,14 +173,14 @@ bool has_undetectable_loss(const kv::Cluster& cluster) {
     const auto is_loss = [](const raft::Notice& notice) {
         return notice.kind == raft::Notice::Kind::undetectable_loss;
     };
-    return std::ranges::any_of(cluster.notices(), is_loss);
+    return std::ranges::any_of(cluster.seen().notices, is_loss);
 }
 
 }  // namespace
 
 Reports notices_of(const kv::Cluster& cluster) {
     Reports reports;
-    for (const raft::Notice& notice : cluster.notices()) {
+    for (const raft::Notice& notice : cluster.seen().notices) {
         if (notice.kind == raft::Notice::Kind::warning)
             reports.emplace_back(adapter_warning(notice.text));
         else
@@ -206,7 +206,7 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
 }
 
 void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
-    const auto* memory = std::any_cast<raft::guest::RunMemory>(&cluster.memo());
+    const auto* memory = std::any_cast<raft::guest::RunMemory>(&cluster.seen().memo);
     if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
     for (const auto& [server, from, until] : memory->overtakings) {
         if (finding.at < from || until < finding.at) continue;

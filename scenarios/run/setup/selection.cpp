@@ -117,7 +117,7 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
         case Pick::leader_among:
             return one_leader(argument() & context.allowed);
         case Pick::former_leader:
-            return cluster_.former_leader() & servers;
+            return cluster_.seen().former_leader & servers;
         case Pick::followers:
             return followers(members);
         case Pick::follower:

@@ -88,7 +88,7 @@ void StepRunner::execute(const Watch& watch, const Step& step) {
         std::erase_if(watches_, [&step](const ActiveWatch& old) { return old.step == &step; });
     watches_.push_back({&watch, &step, key_of(step), until});
     checked_changes_ = ~std::uint64_t{0};  // check it at once
-    cluster_.on_brief_leader([this] { check_watches(); });
+    cluster_.monitor().on_brief_leader([this] { check_watches(); });
     if (watch.lasting.has_value()) cursor_ = Until{until};
 }
 

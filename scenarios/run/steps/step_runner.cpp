@@ -124,7 +124,7 @@ void StepRunner::run_due_steps() {
         cluster_.world().set_cause(0);
         check_watches();
     }
-    checked_changes_ = cluster_.changes();
+    checked_changes_ = cluster_.seen().changes;
     fall_asleep();
 }
 
@@ -267,7 +267,7 @@ const kv::OperationResult* StepRunner::result_for(const Await& await) const {
 void StepRunner::check_watches() {
     if (watches_.empty()) return;
     const Time now = cluster_.world().now();
-    if (cluster_.changes() != checked_changes_)
+    if (cluster_.seen().changes != checked_changes_)
         for (ActiveWatch& active : watches_)
             if (!check_watch(active)) break;
     // The next steps, which may change everything, are not a part of `for 1s`.

@@ -247,7 +247,7 @@ class StepRunner {
     // The cause of the next step: the event that the previous one waited for, or else that step.
     sim::Seq next_cause_ = 0;
     OperationId last_operation_;  // of the latest step of a client
-    // The value of cluster.changes() when the watches were last checked.
+    // The value of cluster.seen().changes when the watches were last checked.
     std::uint64_t checked_changes_ = ~std::uint64_t{0};
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
     std::uint64_t answered_operations_ = 0;  // operations without `->`

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "kv/cluster/convergence.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "sim/base/check.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
@@ -23,7 +24,7 @@ void restart(Cluster& cluster, NodeSet nodes) {
 }
 
 bool converges(Cluster& cluster) {
-    return run_until(cluster, [&cluster] { return cluster.is_converged(); });
+    return run_until(cluster, [&cluster] { return is_converged(cluster); });
 }
 
 class ClusterOf : public ::testing::TestWithParam<std::uint32_t> {};
@@ -32,7 +33,7 @@ INSTANTIATE_TEST_SUITE_P(Sizes, ClusterOf, ::testing::Values(1U, 3U, 5U));
 TEST_P(ClusterOf, ElectsOneLeaderAndCommits) {
     Cluster cluster(cluster_of(GetParam()));
     EXPECT_EQ(cluster.leader(cluster.servers()), std::nullopt);
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
     const NodeId leader = elect(cluster);
     EXPECT_TRUE(cluster.is_leader(leader));
     EXPECT_EQ(cluster.leader_count(), 1U);
@@ -107,7 +108,7 @@ TEST(Cluster, PrefersTheLeaderOfTheHighestTerm) {
     const NodeId fresh = *cluster.leader(rest);
     EXPECT_EQ(cluster.leader(cluster.servers()), fresh);
     EXPECT_EQ(cluster.leader(NodeSet::of(old)), old);
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
 
     // The old leader can't commit its entry, and loses it when the new leader contacts it.
     EXPECT_EQ(perform(cluster, 1, Request::put("x", "lost"), old).ending, Ending::timed_out);
@@ -174,7 +175,7 @@ TEST(Cluster, AcceptsAnAdditionalProbeClient) {
 // While changes() is constant, no condition can change.
 TEST(Cluster, CountsEveryChangeThatAConditionCanObserve) {
     Cluster cluster(cluster_of(3));
-    std::uint64_t changes = cluster.changes();
+    std::uint64_t changes = cluster.seen().changes;
     const auto figures = [&cluster] {
         std::vector<std::uint64_t> all;
         for (const NodeId id : cluster.servers()) {
@@ -192,9 +193,9 @@ TEST(Cluster, CountsEveryChangeThatAConditionCanObserve) {
         if (i == 1500) restart(cluster, NodeSet::of(node(1)));
         cluster.step();
         const std::vector<std::uint64_t> now = figures();
-        ASSERT_TRUE((cluster.changes() > changes || now == seen)) << "at step " << i;
+        ASSERT_TRUE((cluster.seen().changes > changes || now == seen)) << "at step " << i;
         seen = now;
-        changes = cluster.changes();
+        changes = cluster.seen().changes;
     }
 }
 

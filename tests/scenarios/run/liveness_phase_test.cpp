@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "kv/cluster/convergence.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/run/play.hpp"
 
@@ -221,7 +222,7 @@ class IdleLeader : public ::testing::Test {
         said.role = raft::Role::leader;
         said.term = {2};
         said.entry = {{1}, index};
-        cluster.on_observation(said);
+        cluster.monitor().on_observation(said);
     }
     void wait_for_a_timeout() { cluster.world().advance_to(Time{} + seconds(10)); }
 
@@ -230,34 +231,34 @@ class IdleLeader : public ::testing::Test {
 
 TEST_F(IdleLeader, MayStillAppendAnEntryDuringAnElectionTimeout) {
     say(node(2), raft::ObservationKind::appended, {2});
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
     wait_for_a_timeout();
-    EXPECT_TRUE(cluster.is_converged());
+    EXPECT_TRUE(is_converged(cluster));
     say(node(1), raft::ObservationKind::appended, {3});
     say(node(2), raft::ObservationKind::appended, {3});
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
 }
 
 TEST_F(IdleLeader, MustPassOnItsLogAndWhatItHasAppliedButCutsNoLongerLog) {
     wait_for_a_timeout();
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
     say(node(2), raft::ObservationKind::appended, {2});
     say(node(2), raft::ObservationKind::appended, {3});
-    EXPECT_TRUE(cluster.is_converged());
+    EXPECT_TRUE(is_converged(cluster));
     say(node(1), raft::ObservationKind::applied, {1});
-    EXPECT_FALSE(cluster.is_converged());
+    EXPECT_FALSE(is_converged(cluster));
     say(node(2), raft::ObservationKind::applied, {1});
-    EXPECT_TRUE(cluster.is_converged());
+    EXPECT_TRUE(is_converged(cluster));
 }
 
 TEST_F(IdleLeader, MayBeFollowedByALearnerThatNeverHandsOver) {
     say(node(1), raft::ObservationKind::recovered);
     say(node(2), raft::ObservationKind::role_changed);
     say(node(2), raft::ObservationKind::appended, {2});
-    EXPECT_FALSE(cluster.lasting_leader().has_value());
+    EXPECT_FALSE(lasting_leader(cluster).has_value());
     wait_for_a_timeout();
-    EXPECT_FALSE(cluster.has_idle_leader());
-    EXPECT_TRUE(cluster.lasting_leader() == node(2));
+    EXPECT_FALSE(has_idle_leader(cluster));
+    EXPECT_TRUE(lasting_leader(cluster) == node(2));
 }
 
 TEST(MustViolate, ExpectsAFailureOfLivenessByItsVerdictOrItsId) {

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "kv/cluster/convergence.hpp"
 #include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
@@ -149,8 +150,8 @@ TEST(Verdicts, WasteIsAdvice) {
 RunResult probed(const std::function<void(kv::Cluster&, NodeId)>& meanwhile) {
     const scenarios::Setup setup = scenario_of("nodes 5\nwait 1s\n").setup;
     kv::Cluster cluster(cluster_settings(setup, 1));
-    while (!cluster.is_converged()) cluster.step();
-    const NodeId silent = (cluster.servers() - NodeSet::of(*cluster.lasting_leader())).lowest();
+    while (!is_converged(cluster)) cluster.step();
+    const NodeId silent = (cluster.servers() - NodeSet::of(*lasting_leader(cluster))).lowest();
     const auto check = check_each_member(setup, cluster);
     cluster.world().inject(sim::OnMachines{NodeSet::of(silent), Pause{}});
     meanwhile(cluster, silent);
@@ -161,12 +162,12 @@ RunResult probed(const std::function<void(kv::Cluster&, NodeId)>& meanwhile) {
 TEST(Verdicts, AProbeEndsWhenItsPremiseIsGone) {
     EXPECT_EQ(probed([](kv::Cluster&, NodeId) {}).findings.at(0).id, "recovery.unanswered_request");
     const auto depose = [](kv::Cluster& cluster, NodeId) {
-        cluster.world().inject(sim::OnMachines{NodeSet::of(*cluster.lasting_leader()), Crash{}});
+        cluster.world().inject(sim::OnMachines{NodeSet::of(*lasting_leader(cluster)), Crash{}});
     };
     EXPECT_EQ(exempt(probed(depose)), "recovery.each_member ");
     const auto remove = [](kv::Cluster& cluster, NodeId silent) {
         cluster.ask(
-            *cluster.lasting_leader(),
+            *lasting_leader(cluster),
             raft::ChangeMembers{raft::Configuration(cluster.servers() - NodeSet::of(silent))});
     };
     EXPECT_EQ(exempt(probed(remove)), "recovery.members_changed ");
@@ -177,7 +178,7 @@ RunResult probed_to_the_end(const std::function<void(kv::Cluster&)>& meanwhile) 
     const scenarios::Setup setup = scenario_of("nodes 7\nwait 1s\n").setup;
     kv::Cluster cluster(cluster_settings(setup, 1));
     cluster.world().inject(sim::OnMachines{NodeSet::of(node(4)) | NodeSet::of(node(5)), Pause{}});
-    while (!cluster.lasting_leader()) cluster.step();
+    while (!lasting_leader(cluster)) cluster.step();
     const auto check = check_each_member(setup, cluster);
     Reports reports;
     do {
@@ -192,7 +193,7 @@ RunResult probed_to_the_end(const std::function<void(kv::Cluster&)>& meanwhile) 
 
 TEST(Verdicts, NewLeadersExcuseASilentMemberOnlyTwice) {
     const RunResult result = probed_to_the_end([](kv::Cluster& cluster) {
-        cluster.world().inject(sim::OnMachines{NodeSet::of(*cluster.lasting_leader()), Crash{}},
+        cluster.world().inject(sim::OnMachines{NodeSet::of(*lasting_leader(cluster)), Crash{}},
                                seconds(1));
     });
     EXPECT_EQ(exempt(result), "recovery.each_member recovery.each_member ");
@@ -202,7 +203,7 @@ TEST(Verdicts, NewLeadersExcuseASilentMemberOnlyTwice) {
 TEST(Verdicts, AMemberThatLeavesExcusesNoOther) {
     const RunResult result = probed_to_the_end([](kv::Cluster& cluster) {
         const raft::Configuration rest(cluster.servers() - NodeSet::of(node(4)));
-        cluster.ask(*cluster.lasting_leader(), raft::ChangeMembers{rest});
+        cluster.ask(*lasting_leader(cluster), raft::ChangeMembers{rest});
     });
     EXPECT_EQ(exempt(result), "recovery.members_changed ");
     EXPECT_EQ(result.findings.at(0).servers.at(0), node(5));

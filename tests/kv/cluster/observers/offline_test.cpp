@@ -5,6 +5,7 @@
 
 #include <tuple>
 
+#include "kv/cluster/convergence.hpp"
 #include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "kv/store/trace_schema.hpp"
@@ -71,7 +72,7 @@ class StormyRun {
         cluster.abandon_operations();
         cluster.world().heal_everything();
         cluster.world().inject(sim::OnMachines{cluster.servers() - cluster.up(), Restart{}});
-        const bool converged = run_until(cluster, [this] { return cluster.is_converged(); });
+        const bool converged = run_until(cluster, [this] { return is_converged(cluster); });
         if (converged) cluster.check_converged();
         has_converged = converged;
     }
