@@ -21,10 +21,8 @@ bool counts_as(CrashAt::IoAction action, CrashAt::IoAction awaited) {
            (action == Io::answer && awaited == Io::send);
 }
 
-}  // namespace
-
-[[gnu::noinline]] std::optional<PendingCrash> World::State::due_crash(Host& host,
-                                                                      CrashAt::IoAction action) {
+// Counts the action for pending crashes. Removes the crash that is due and returns it.
+[[gnu::noinline]] std::optional<PendingCrash> due_crash(Host& host, CrashAt::IoAction action) {
     std::optional<PendingCrash> due;
     for (PendingCrash& crash : host.pending_crashes) {
         if (!counts_as(action, crash.at.action) || --crash.remaining > 0) continue;
@@ -36,15 +34,7 @@ bool counts_as(CrashAt::IoAction action, CrashAt::IoAction awaited) {
     return due;
 }
 
-template <class Act>
-void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
-    if (!host.is_up) return;
-    if (host.pending_crashes.empty()) [[likely]]
-        return act();
-    const std::optional<PendingCrash> due = due_crash(host, action);
-    if (!due || due->at.moment == CrashAt::Moment::after) act();
-    if (due) crash_at(host, *due);
-}
+}  // namespace
 
 [[gnu::noinline]] void World::State::crash_in_stall(const Event& event) {
     Host& host = *hosts[event.node];
@@ -99,7 +89,7 @@ void World::State::send_farewell(Host& host) {
         return slot;
     };
     if (label.stream != nullptr) {
-        write_to_stream(host, pack(0), fate);
+        streams.write(host, pack(0), fate);
         return sent;
     }
     hold_or_deliver(pack(0), fate);
@@ -116,46 +106,43 @@ void World::State::hold_or_deliver(std::uint32_t slot, const Fate& fate) {
     queue_delivery(slot, fate.arrivals[0]);
 }
 
-[[gnu::flatten]] WriteResult World::State::write(Host& host, std::uint8_t file,
-                                                 std::uint64_t offset, ByteView bytes) {
+// -- The interface for programs -------------------------------------------------------------------
+
+template <class Act>
+void SimulatedMachine::perform(CrashAt::IoAction action, Act act) {
+    if (!host_.is_up) return;
+    if (host_.pending_crashes.empty()) [[likely]]
+        return act();
+    const std::optional<PendingCrash> due = due_crash(host_, action);
+    if (!due || due->at.moment == CrashAt::Moment::after) act();
+    if (due) world_.crash_at(host_, *due);
+}
+
+[[gnu::flatten]] WriteResult SimulatedMachine::write_to_disk(std::uint8_t file,
+                                                             std::uint64_t offset, ByteView bytes) {
     const std::optional<std::size_t> fails_after =
-        host.disk_faults.empty() ? std::nullopt : fail_write(host, file, offset, bytes.size());
+        host_.disk_faults.empty() ? std::nullopt
+                                  : world_.fail_write(host_, file, offset, bytes.size());
     if (fails_after == 0U) return WriteResult::failed;
     if (fails_after) bytes = bytes.first(*fails_after);
-    record({.kind = Kind::disk_write,
-            .label = file,
-            .node = host.machine.id(),
-            .a = offset,
-            .b = bytes.size()});
-    host.disk.write(file, offset, bytes);
+    world_.record(
+        {.kind = Kind::disk_write, .label = file, .node = id(), .a = offset, .b = bytes.size()});
+    host_.disk.write(file, offset, bytes);
     return fails_after ? WriteResult::failed : WriteResult::written;
 }
 
-[[gnu::flatten]] void World::State::begin_sync(Host& host, std::uint8_t file, Ticket ticket) {
-    const NodeId id = host.machine.id();
-    const Duration slower_by = slow_down_sync(host);
-    const Disk::Sync extent = host.disk.begin_sync(file, now, slower_by);
-    if (slower_by > Duration{}) delays_end = std::max(delays_end, extent.ends);
-    const Seq begun = record(
-        {.kind = Kind::sync_begun, .label = file, .node = id, .a = extent.bytes, .b = ticket});
-    const std::uint32_t slot = syncs.take();
-    syncs[slot] = {file, ticket, extent, begun, host.incarnation};
-    Event& done = queue.push(extent.ends, EventKind::sync_done);
+[[gnu::flatten]] void SimulatedMachine::begin_sync(std::uint8_t file, Ticket ticket) {
+    const Duration slower_by = world_.slow_down_sync(host_);
+    const Disk::Sync extent = host_.disk.begin_sync(file, world_.now, slower_by);
+    if (slower_by > Duration{}) world_.delays_end = std::max(world_.delays_end, extent.ends);
+    const Seq begun = world_.record(
+        {.kind = Kind::sync_begun, .label = file, .node = id(), .a = extent.bytes, .b = ticket});
+    const std::uint32_t slot = world_.syncs.take();
+    world_.syncs[slot] = {file, ticket, extent, begun, host_.incarnation};
+    Event& done = world_.queue.push(extent.ends, EventKind::sync_done);
     done.slot = slot;
-    done.node = address_of(id);
+    done.node = address_of(id());
 }
-
-// Programs set their deadline again after each step. The timer is caused by the event that first
-// set it.
-void World::State::set_timer(Host& host, LocalTime deadline) {
-    if (deadline == host.timer.deadline) return;
-    host.timer.deadline = deadline;
-    host.timer.due = host.clock.reaches(deadline, now);
-    host.timer.armed_by = cause;
-    queue_timer(host);
-}
-
-// -- The interface for programs -------------------------------------------------------------------
 
 std::uint64_t SimulatedMachine::incarnation() const {
     return host_.incarnation;
@@ -165,8 +152,15 @@ LocalTime SimulatedMachine::now() const {
     return host_.clock.local(world_.now);
 }
 
+// Programs set their deadline again after each step. The timer is caused by the event that first
+// set it.
 [[gnu::flatten]] void SimulatedMachine::set_timer(LocalTime deadline) {
-    if (host_.is_up) world_.set_timer(host_, deadline);
+    Timer& timer = host_.timer;
+    if (!host_.is_up || deadline == timer.deadline) return;
+    timer.deadline = deadline;
+    timer.due = host_.clock.reaches(deadline, world_.now);
+    timer.armed_by = world_.cause;
+    world_.queue_timer(host_);
 }
 
 Duration SimulatedMachine::apply_delay() {
@@ -184,19 +178,18 @@ Seq SimulatedMachine::send(NodeId to, const MessageLabel& label, ByteView bytes)
     CHECK(to != id(), "{} sends to itself", name_of(id()));
     Seq sent = 0;
     const auto action = label.confirms_write ? CrashAt::IoAction::answer : CrashAt::IoAction::send;
-    world_.perform(host_, action, [&] { sent = world_.send(host_, to, label, bytes); });
+    perform(action, [&] { sent = world_.send(host_, to, label, bytes); });
     return sent;
 }
 
 WriteResult SimulatedMachine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
     WriteResult result = WriteResult::failed;
-    world_.perform(host_, CrashAt::IoAction::write,
-                   [&] { result = world_.write(host_, file, offset, bytes); });
+    perform(CrashAt::IoAction::write, [&] { result = write_to_disk(file, offset, bytes); });
     return result;
 }
 
 void SimulatedMachine::sync(std::uint8_t file, Ticket ticket) {
-    world_.perform(host_, CrashAt::IoAction::sync, [&] { world_.begin_sync(host_, file, ticket); });
+    perform(CrashAt::IoAction::sync, [&] { begin_sync(file, ticket); });
 }
 
 void SimulatedMachine::change_file(const FileChange& change) {
@@ -204,13 +197,13 @@ void SimulatedMachine::change_file(const FileChange& change) {
         return world_.change_file(host_, change);
     auto action = change.is_sync() ? CrashAt::IoAction::sync : CrashAt::IoAction::write;
     if (change.kind == FileChange::Kind::rename) action = CrashAt::IoAction::rename;
-    world_.perform(host_, action, [&] { world_.change_file(host_, change); });
+    perform(action, [&] { world_.change_file(host_, change); });
 }
 
 // The crash stays pending until its moment, so that it can be called off, but counts no more
 // stalls.
 void SimulatedMachine::stall(Duration lasting) {
-    std::optional<PendingCrash> due = World::State::due_crash(host_, CrashAt::IoAction::stall);
+    std::optional<PendingCrash> due = due_crash(host_, CrashAt::IoAction::stall);
     if (!due) return;
     due->remaining = ~std::uint64_t{0};
     host_.pending_crashes.push_back(*due);
@@ -227,7 +220,7 @@ void SimulatedMachine::set_farewell(std::uint8_t kind, ByteView bytes) {
 }
 
 void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {
-    world_.perform(host_, CrashAt::IoAction::write, [&] { host_.disk.discard(file, before); });
+    perform(CrashAt::IoAction::write, [&] { host_.disk.discard(file, before); });
 }
 
 void SimulatedMachine::truncate(std::uint8_t file, std::uint64_t size) {

@@ -6,6 +6,18 @@
 
 namespace whitewater::sim {
 
+namespace {
+
+std::vector<Range<std::uint64_t>> rot_offsets(const Host& host, DiskRots::Area area,
+                                              const WorldSettings& settings) {
+    const auto target = settings.rot_targets.find(area);
+    if (target == settings.rot_targets.end()) return {};
+    const std::uint8_t file = target->second.file;
+    return target->second.offsets(host.disk.durable(file), host.disk.begin(file));
+}
+
+}  // namespace
+
 bool World::State::would_affect(const Host& host, const MachineFault& fault) const {
     if (host.is_retired) return false;
     if (std::holds_alternative<Restart>(fault)) return !host.is_up;
@@ -18,7 +30,7 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     if (host.files && is_damage(fault)) return can_damage(host, fault);
     if (std::holds_alternative<DiskLoses>(fault)) return false;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
-        return !rot_offsets(host, rot->area).empty();
+        return !rot_offsets(host, rot->area, settings).empty();
     if (std::holds_alternative<ApplyMends>(fault))
         return !host.apply_delays.empty() || !host.pending_failures.empty();
     if (std::holds_alternative<DiskMends>(fault)) {
@@ -29,13 +41,6 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     return !is_client(host.machine.id());  // only servers have faults of clocks and disks
 }
 
-NodeSet World::State::affected_by(const OnMachines& on) const {
-    NodeSet affected;
-    for (const NodeId id : on.nodes)
-        if (machines.contains(id) && would_affect(host(id), on.fault)) affected.insert(id);
-    return affected;
-}
-
 // One `apply` per fault, followed by its `undo` if it has one.
 struct World::State::MachineEffect {
     State& s;
@@ -44,7 +49,7 @@ struct World::State::MachineEffect {
 
     void apply(const Crash& crash) const {
         const CrashStyle style = crash.style.value_or(s.settings.disk.crash);
-        if (style == CrashStyle::stopped) return s.shut_down(host);
+        if (style == CrashStyle::stopped) return shut_down();
         if (!crash.at) return s.crash(host, style, ordinal);
         CHECK(crash.at->nth > 0, "a crash at I/O action #0 never comes");
         host.pending_crashes.push_back({ordinal, style, *crash.at, crash.at->nth});
@@ -57,7 +62,11 @@ struct World::State::MachineEffect {
 
     void apply(const Restart&) const { s.boot(host); }
 
-    void apply(const Pause&) const { s.pause(host, ordinal); }
+    void apply(const Pause&) const {
+        host.is_paused = true;
+        host.paused_by = ordinal;
+        s.record({.kind = Kind::pause, .node = host.machine.id()});
+    }
     void undo(const Pause&) const { s.resume(host); }
 
     void apply(const Resume&) const { s.resume(host); }
@@ -91,7 +100,7 @@ struct World::State::MachineEffect {
     void apply(const DiskRots& rot) const {
         if (host.files) return damage_when_down(rot);
         const std::uint8_t file = s.settings.rot_targets.at(rot.area).file;
-        host.disk.rot(file, s.rot_offsets(host, rot.area));
+        host.disk.rot(file, rot_offsets(host, rot.area, s.settings));
     }
     void apply(const DiskLoses& loss) const { damage_when_down(loss); }
 
@@ -113,8 +122,8 @@ struct World::State::MachineEffect {
         host.apply_delays.clear();
     }
 
-    void apply(const ClockStep& step) const { s.step_clock(host, step.by.value()); }
-    void undo(const ClockStep& step) const { s.step_clock(host, Duration{} - step.by.value()); }
+    void apply(const ClockStep& step) const { step_clock(step.by.value()); }
+    void undo(const ClockStep& step) const { step_clock(Duration{} - step.by.value()); }
 
     void apply(const ClockDrift& drift) const {
         s.end_effect(host.drifted_by, host.machine.id());
@@ -149,6 +158,28 @@ struct World::State::MachineEffect {
     void undo(const Other&) const {}
 
   private:
+    void shut_down() const {
+        if (!host.is_up || host.stop != 0) return;
+        if (host.is_paused) s.resume(host);
+        host.stop = s.cause;
+        const InCall call(s.running, host);
+        if (host.process->shut_down()) return;
+        s.halt(host);
+        host.has_stopped_cleanly = false;
+    }
+
+    // Sets the clock forward or back. The program's deadline is a time on the clock that was set
+    // back, so it would wait too long. Its timer therefore fires at once, and it can choose a new
+    // deadline. On Linux, TFD_TIMER_CANCEL_ON_SET does the same.
+    void step_clock(Duration by) const {
+        host.clock.step(s.now, by);
+        if (by < Duration{} && host.timer.deadline != LocalTime::never()) {
+            host.timer.deadline = host.clock.local(s.now);
+            host.timer.armed_by = s.cause;
+        }
+        s.change_clock(host);
+    }
+
     template <class Active>
     void remove_from(std::vector<Active>& faults) const {
         std::erase_if(faults, [this](const Active& fault) { return fault.ordinal == ordinal; });
@@ -292,14 +323,6 @@ void World::State::restart_if_repaired(Host& host) {
     });
     host.is_repaired = works;
     if (host.awaits_repair && works) boot(host);
-}
-
-std::vector<Range<std::uint64_t>> World::State::rot_offsets(const Host& host,
-                                                            DiskRots::Area area) const {
-    const auto target = settings.rot_targets.find(area);
-    if (target == settings.rot_targets.end()) return {};
-    const std::uint8_t file = target->second.file;
-    return target->second.offsets(host.disk.durable(file), host.disk.begin(file));
 }
 
 // No earlier fault may restart the machine when it ends.

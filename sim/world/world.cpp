@@ -246,7 +246,7 @@ void World::State::execute(const Event& event) {
         case EventKind::stall_ends:
             return crash_in_stall(event);
         case EventKind::retry:
-            return retry_writes(event);
+            return streams.retry(event);
     }
 }
 
@@ -259,7 +259,7 @@ void World::State::deliver(const Event& event) {
     if (packet.sent_checksum && !host->process->verifies_messages_from(from) &&
         checksum(packet.bytes) != *packet.sent_checksum)
         return drop(event.slot, DropCause::rule);
-    if (packet.flow && !admit_write(*host, event.slot)) return;
+    if (packet.flow && !streams.admit(*host, event.slot)) return;
 
     cause = sending_of_delivery = packet.sent;
     cause = record({.kind = Kind::deliver,
@@ -348,7 +348,7 @@ void World::State::free_packet(std::uint32_t slot) {
 
 [[gnu::noinline]] void World::State::drop(std::uint32_t slot, DropCause why) {
     const Packet& packet = packets[slot];
-    if (packet.flow) return stall_write(slot, why);
+    if (packet.flow) return streams.stall(slot, why);
     record_drop(packet.from, packet.to, packet.label, {packet.sent, why});
     free_packet(slot);
 }

@@ -78,6 +78,8 @@ class World {
     // Constructs the process of a machine at each start.
     using Program = std::function<std::unique_ptr<Process>(Machine&)>;
 
+    struct State;  // only for the sources of this folder; see world_state.hpp
+
     explicit World(const WorldSettings& settings);
     ~World();
     World(const World&) = delete;
@@ -193,7 +195,6 @@ class World {
 
   private:
     friend class SimulatedMachine;
-    struct State;
     std::unique_ptr<State> state_;
     Timeline& timeline_;  // the part of the state that callers read after each event
 };

@@ -61,16 +61,6 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     drop_waiting(host);
 }
 
-void World::State::shut_down(Host& host) {
-    if (!host.is_up || host.stop != 0) return;
-    if (host.is_paused) resume(host);
-    host.stop = cause;
-    const InCall call(running, host);
-    if (host.process->shut_down()) return;
-    halt(host);
-    host.has_stopped_cleanly = false;
-}
-
 void World::retire_machine(NodeId id) {
     Host& host = state_->host(id);
     host.is_retired = true;
@@ -117,12 +107,6 @@ void World::State::drop_waiting(Host& host) {
     }
 }
 
-void World::State::pause(Host& host, std::uint64_t ordinal) {
-    host.is_paused = true;
-    host.paused_by = ordinal;
-    record({.kind = Kind::pause, .node = host.machine.id()});
-}
-
 void World::State::resume(Host& host) {
     host.is_paused = false;
     end_effect(host.paused_by, host.machine.id());
@@ -159,18 +143,6 @@ void World::State::set_up_clock(Host& host) {
     if (offset == Duration{} && drift == Duration{}) return;
     host.clock.step(now, offset);
     host.clock.set_drift(now, host.initial_drift);
-    change_clock(host);
-}
-
-// Sets the clock forward or back. The program's deadline is a time on the clock that was set back,
-// so it would wait too long. Its timer therefore fires at once, and it can choose a new deadline.
-// On Linux, TFD_TIMER_CANCEL_ON_SET does the same.
-void World::State::step_clock(Host& host, Duration by) {
-    host.clock.step(now, by);
-    if (by < Duration{} && host.timer.deadline != LocalTime::never()) {
-        host.timer.deadline = host.clock.local(now);
-        host.timer.armed_by = cause;
-    }
     change_clock(host);
 }
 

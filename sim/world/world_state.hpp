@@ -102,11 +102,21 @@ class SimulatedMachine final : public Machine {
     bool is_disk_full() const override;
 
   private:
+    // Calls `act` and crashes the machine if a pending crash is due before or after this action.
+    // Does nothing if the machine is down.
+    template <class Act>
+    void perform(CrashAt::IoAction action, Act act);
+    WriteResult write_to_disk(std::uint8_t file, std::uint64_t offset, ByteView bytes);
+    void begin_sync(std::uint8_t file, Ticket ticket);
+
     World::State& world_;
     Host& host_;
 };
 
 struct OwnFiles;
+
+// Returns a copy for a backup, which has only the synced changes; null for null.
+std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& files);
 
 struct Host {
     Host(World& world, NodeId id, World::Program new_program, Disk new_disk)
@@ -221,6 +231,26 @@ struct ActiveFault {
     Time since{};
 };
 
+// Carries the writes to streams in order, and retries those that were lost (posix/streams.cpp).
+class Streams {
+  public:
+    explicit Streams(World::State& world) : world_(world) {}
+
+    void write(const Host& host, std::uint32_t slot, const Fate& fate);
+    // Takes the place of World::State::drop().
+    void stall(std::uint32_t slot, DropCause why);
+    // Returns true if a write that has arrived may be delivered now.
+    bool admit(const Host& receiver, std::uint32_t slot);
+    void retry(const Event& event);
+
+  private:
+    void transmit(std::uint32_t slot, const Fate& fate);
+    void fail(Flow& flow);
+
+    World::State& world_;
+    std::map<Flow::Key, std::shared_ptr<Flow>> flows_;
+};
+
 struct World::State : Timeline {
     State(World& its_world, const WorldSettings& its_settings);
 
@@ -245,27 +275,8 @@ struct World::State : Timeline {
 
     // -- I/O of machines (machine.cpp) ------------------------------------------------------------
     Seq send(Host& host, NodeId to, const MessageLabel& label, ByteView bytes);
-    WriteResult write(Host& host, std::uint8_t file, std::uint64_t offset, ByteView bytes);
-    void begin_sync(Host& host, std::uint8_t file, Ticket ticket);
-    void set_timer(Host& host, LocalTime deadline);
-    // Calls `act` and crashes the machine if a pending crash is due before or after this action.
-    // Does nothing if the machine is down.
-    template <class Act>
-    void perform(Host& host, CrashAt::IoAction action, Act act);
-    // Counts the action for pending crashes. Removes the crash that is due and returns it.
-    static std::optional<PendingCrash> due_crash(Host& host, CrashAt::IoAction action);
     void crash_in_stall(const Event& event);
     void send_farewell(Host& host);
-
-    // -- Streams (posix/streams.cpp) --------------------------------------------------------------
-    void write_to_stream(const Host& host, std::uint32_t packet, const Fate& fate);
-    void transmit_write(std::uint32_t packet, const Fate& fate);
-    // Takes the place of drop().
-    void stall_write(std::uint32_t packet, DropCause why);
-    // Returns true if a write that has arrived may be delivered now.
-    bool admit_write(const Host& receiver, std::uint32_t packet);
-    void retry_writes(const Event& event);
-    void fail_stream(Flow& flow);
 
     // -- Machines up and down (world_machines.cpp) ------------------------------------------------
     Host& host(NodeId id) const {
@@ -281,8 +292,6 @@ struct World::State : Timeline {
         if (!crashed.empty() && running == nullptr) destroy_crashed_now();
     }
     void destroy_crashed_now();
-    void shut_down(Host& host);
-    void pause(Host& host, std::uint64_t ordinal);
     void resume(Host& host);
     void drop_waiting(Host& host);
     void queue_catch_up(const Host& host);
@@ -290,7 +299,6 @@ struct World::State : Timeline {
     void queue_delivery(std::uint32_t packet, Time arrival);
     void queue_timer(Host& host);
     void set_up_clock(Host& host);
-    void step_clock(Host& host, Duration by);
     void change_clock(Host& host);  // records a change and updates the timer
 
     // -- Faults (world_faults.cpp) ----------------------------------------------------------------
@@ -306,19 +314,17 @@ struct World::State : Timeline {
     void note_aftermath(std::uint64_t ordinal, const ActiveFault& fault);
     bool still_matters(const ActiveFault& fault, Time ended) const;
     void heal_everything();
-    bool keeps_a_machine_down(std::uint64_t ordinal, const ActiveFault& fault) const;
 
     // -- What a fault does to one machine (machine_faults.cpp) ------------------------------------
     struct MachineEffect;
     bool would_affect(const Host& host, const MachineFault& fault) const;
-    NodeSet affected_by(const OnMachines& on) const;
     // `ordinal` names the fault.
     void apply(const MachineFault& fault, Host& host, std::uint64_t ordinal);
     void undo(const MachineFault& fault, Host& host, std::uint64_t ordinal);
     // Uses up a fault that waits for this call. Returns its fault_on event, or 0 if there is none.
     Seq fail(Host& host, StateMachineCall call);
 
-    // -- Faults of disks (disk/faults.cpp) --------------------------------------------------------
+    // -- Faults of disks (machine_faults.cpp) -----------------------------------------------------
     // These three apply the faults in force to one I/O action, and count that they acted.
     // Returns how many bytes are written before the write fails, or nullopt if it succeeds.
     std::optional<std::size_t> fail_write(Host& host, std::uint8_t file, std::uint64_t offset,
@@ -330,19 +336,12 @@ struct World::State : Timeline {
     void halt(Host& host);
     void mend_disk(Host& host);
     void restart_if_repaired(Host& host);
-    std::vector<Range<std::uint64_t>> rot_offsets(const Host& host, DiskRots::Area area) const;
     void wipe(Host& host);
 
-    // -- A program's own files (posix/own_files.cpp) ----------------------------------------------
+    // -- A program's own files (posix/). REQUIRES: the host has some ------------------------------
     void change_file(Host& host, const FileChange& change);
-    void use_fault(Host& host, const FileChange& failed);
-    bool fail_file_sync(Host& host, FileNumber file);  // returns true if it fails
-    void begin_file_sync(Host& host, const FileChange& change, Seq begun);
     void end_file_sync(Host& host, const RunningSync& sync);
     void lose_power(Host& host, CrashStyle style);
-    static std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& files);
-
-    // -- Damage to them (posix/damage.cpp). REQUIRES: the host has own files ----------------------
     bool can_damage(const Host& host, const MachineFault& damage) const;
     void damage_files(Host& host);
 
@@ -361,7 +360,7 @@ struct World::State : Timeline {
     Slab<Packet> packets;
     Slab<RunningSync> syncs;
     Slab<Call> calls;
-    std::map<Flow::Key, std::shared_ptr<Flow>> flows;
+    Streams streams{*this};
 
     std::array<std::unique_ptr<Host>, max_addresses> hosts;
     NodeSet machines;

@@ -57,6 +57,45 @@ std::vector<DiskFault>::iterator fault_for(Host& host, FileNumber file,
     return found;
 }
 
+// Notes that a fault has made a file call fail. A server's code runs ahead of its blocking syncs in
+// simulated time, so the fault may have ended before we learn of the call.
+void note_failed_call(World::State& world, Host& host, const FileChange& failed) {
+    const auto fault = fault_for(host, failed.file, {failed.error});
+    if (fault != host.disk_faults.end()) return world.use_fault(host, fault);
+    if (host.disk_error == 0) host.disk_error = world.recorder.last();
+}
+
+// Returns true if a fault lets the sync fail.
+bool fail_file_sync(World::State& world, Host& host, FileNumber file) {
+    const auto fault = fault_for(host, file, {FileError::syncs, FileError::one_sync});
+    if (fault == host.disk_faults.end()) return false;
+    world.use_fault(host, fault);
+    return true;
+}
+
+// Draws how long a sync takes, and queues the event that ends it. Until then, a power loss can
+// still lose the changes before the event `begun`.
+void begin_file_sync(World::State& world, Host& host, const FileChange& change, Seq begun) {
+    const NodeId id = host.machine.id();
+    const Key key =
+        Key(world.settings.seed).with("file sync").with(id.value).with(++host.file_syncs);
+    const Duration slower_by = world.slow_down_sync(host);
+    const Time ends = world.now +
+                      uniform(key, world.settings.disk.sync_min, world.settings.disk.sync_max) +
+                      slower_by;
+    // The slow sync may outlast its fault. World::delays_end() tells when its effect is over.
+    if (slower_by > Duration{}) world.delays_end = std::max(world.delays_end, ends);
+    const std::uint32_t slot = world.syncs.take();
+    world.syncs[slot] = {.ticket = change.ticket,
+                         .extent = {},
+                         .begun = begun,
+                         .incarnation = host.incarnation,
+                         .own = {change.file, change.kind, change.error}};
+    Event& done = world.queue.push(ends, EventKind::sync_done);
+    done.slot = slot;
+    done.node = address_of(id);
+}
+
 }  // namespace
 
 // Returns the machine's files, which the first call creates, and its active disk faults as bits.
@@ -100,47 +139,11 @@ void World::State::change_file(Host& host, const FileChange& change) {
                 .a = change.offset,
                 .b = change.data.size()},
                {}, words);
-    if (has_error) use_fault(host, change);
-    if (change.is_sync()) return begin_file_sync(host, change, event);
+    if (has_error) note_failed_call(*this, host, change);
+    if (change.is_sync()) return begin_file_sync(*this, host, change, event);
     if (has_error) return;
     if (!settings.checked_files.empty()) host.files->history.change(change, event, files.files());
     files.change(change, event, now, words);
-}
-
-// Notes that a fault has made a file call fail. A server's code runs ahead of its blocking syncs in
-// simulated time, so the fault may have ended before we learn of the call.
-void World::State::use_fault(Host& host, const FileChange& failed) {
-    const auto fault = fault_for(host, failed.file, {failed.error});
-    if (fault != host.disk_faults.end()) return use_fault(host, fault);
-    if (host.disk_error == 0) host.disk_error = recorder.last();
-}
-
-bool World::State::fail_file_sync(Host& host, FileNumber file) {
-    const auto fault = fault_for(host, file, {FileError::syncs, FileError::one_sync});
-    if (fault == host.disk_faults.end()) return false;
-    use_fault(host, fault);
-    return true;
-}
-
-// Draws how long a sync takes, and queues the event that ends it. Until then, a power loss can
-// still lose the changes before the event `begun`.
-void World::State::begin_file_sync(Host& host, const FileChange& change, Seq begun) {
-    const NodeId id = host.machine.id();
-    const Key key = Key(settings.seed).with("file sync").with(id.value).with(++host.file_syncs);
-    const Duration slower_by = slow_down_sync(host);
-    const Time ends =
-        now + uniform(key, settings.disk.sync_min, settings.disk.sync_max) + slower_by;
-    // The slow sync may outlast its fault. World::delays_end() tells when its effect is over.
-    if (slower_by > Duration{}) delays_end = std::max(delays_end, ends);
-    const std::uint32_t slot = syncs.take();
-    syncs[slot] = {.ticket = change.ticket,
-                   .extent = {},
-                   .begun = begun,
-                   .incarnation = host.incarnation,
-                   .own = {change.file, change.kind, change.error}};
-    Event& done = queue.push(ends, EventKind::sync_done);
-    done.slot = slot;
-    done.node = address_of(id);
 }
 
 // Makes the changes that the sync covers durable, unless a fault lets it fail, and tells the
@@ -149,7 +152,7 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
     // A sync without a ticket has nobody who waits for its result. It fails only if the adapter has
     // already reported an error.
     const bool has_failed = sync.own.error != FileError::none ||
-                            (sync.ticket != 0 && fail_file_sync(host, sync.own.file));
+                            (sync.ticket != 0 && fail_file_sync(*this, host, sync.own.file));
     const FileSystemRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
     cause = record({.kind = has_failed ? Kind::file_error : Kind::file_synced,
                     .label = std::to_underlying(sync.own.kind),
@@ -181,8 +184,7 @@ void World::State::lose_power(Host& host, CrashStyle style) {
     }
 }
 
-// Returns a copy for a backup, which has only the synced changes.
-std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& files) {
+std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& files) {
     if (!files) return nullptr;
     auto copy = std::make_shared<OwnFiles>(*files);
     copy->record.lose_power({Key(0), CrashStyle::losing});

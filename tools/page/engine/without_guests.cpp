@@ -24,7 +24,7 @@ std::string World::why_undamaged(NodeId /*id*/, const MachineFault& /*damage*/) 
     return {};
 }
 
-std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& /*files*/) {
+std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& /*files*/) {
     return nullptr;
 }
 
@@ -36,12 +36,11 @@ Seq World::first_posix_loss() const {
     return 0;
 }
 
-void World::State::write_to_stream(const Host& /*host*/, std::uint32_t /*packet*/,
-                                   const Fate& /*fate*/) {}
-void World::State::stall_write(std::uint32_t /*packet*/, DropCause /*why*/) {}
-void World::State::retry_writes(const Event& /*event*/) {}
+void Streams::write(const Host& /*host*/, std::uint32_t /*slot*/, const Fate& /*fate*/) {}
+void Streams::stall(std::uint32_t /*slot*/, DropCause /*why*/) {}
+void Streams::retry(const Event& /*event*/) {}
 
-bool World::State::admit_write(const Host& /*receiver*/, std::uint32_t /*packet*/) {
+bool Streams::admit(const Host& /*receiver*/, std::uint32_t /*slot*/) {
     return true;
 }
 
