@@ -25,7 +25,8 @@ void RunLoop::report(Verdict verdict, std::string id, std::string sentence) {
 
 void RunLoop::report_failed_step(const Finding& finding) {
     // A shutdown needs no leader, so a cluster that can't elect one doesn't explain it.
-    const bool has_waited = finding.verdict == Verdict::liveness || steps_.has_missed_answer();
+    const bool has_waited =
+        finding.verdict == Verdict::liveness || steps_.failures().has_missed_answer();
     const bool needs_leader = has_waited && !finding.kind.is(Family::stop);
     report_step(finding, needs_leader ? facts_of_stall(cluster_) : raft::Facts{});
 }
@@ -52,7 +53,7 @@ void RunLoop::report_warnings(const std::vector<std::string>& texts) {
 bool RunLoop::has_waited_in_vain() const {
     const std::vector<Finding> failed = failures();
     if (failed.empty() || has_failed()) return false;
-    return steps_.has_missed_answer() ||
+    return steps_.failures().has_missed_answer() ||
            std::ranges::contains(failed, Verdict::liveness, &Finding::verdict);
 }
 
@@ -60,7 +61,7 @@ RunResult RunLoop::conclude() {
     report_safety();
     const std::string stacks = has_waited_in_vain() ? stacks_of(cluster_) : "";
     report_history();
-    for (const Finding& finding : steps_.missed_qualities())
+    for (const Finding& finding : steps_.failures().missed_qualities())
         report_with(raft::FindingFact::quality, finding);
     report_if_nothing_failed();
     report_exemptions();
@@ -130,7 +131,8 @@ void RunLoop::report_exemptions() {
         report(Exemption{"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
     if (scenario_.setup.raft.audit && !judge_.fails_on_advice())
         report(Exemption{"not_checked.audit", "the audit", "it gives only advice"});
-    if (const auto& step = steps_.first_skipped()) report_with(raft::FindingFact::lenient, *step);
+    if (const auto& step = steps_.failures().first_skipped())
+        report_with(raft::FindingFact::lenient, *step);
     reports_.append_range(fitted_.exemptions(steps_.administrator()));
     if (const auto lost_disks = void_exemption(cluster_)) report(*lost_disks);
     if (const auto lost_writes = lost_writes_exemption(cluster_.operations())) report(*lost_writes);

@@ -39,8 +39,8 @@ RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
       cluster_(settings()),
       steps_(scenario_, cluster_, options.seed) {
     steps_.administrator().avoid(fitted_.lacking());
-    for (const FaultKind kind : options.inert) steps_.make_inert(kind);
-    steps_.make_inert(options.inert_fault);
+    for (const FaultKind kind : options.inert) steps_.injector().make_inert(kind);
+    steps_.injector().make_inert(options.inert_fault);
     steps_.make_lenient_before(options.lenient_before);
 }
 
@@ -155,7 +155,8 @@ void RunLoop::run_to_the_end() {
     const std::vector<Finding> failed = failures();
     if (failed.empty() || failed.front().kind.is(Family::not_applicable)) return check_liveness();
     const Finding& failure = failed.front();
-    const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
+    const bool is_timeout =
+        failure.verdict == Verdict::liveness || steps_.failures().has_missed_answer();
     if (is_timeout && judge_.suspects_known_stall(failure, cluster_.safety()))
         look_for_known_stall();
 }

@@ -31,6 +31,11 @@ struct NamedOperation {
 };
 
 struct NamedValues {
+    Time time_of(const At& step) const {
+        const auto base = times.find(step.base);
+        return base == times.end() ? step.time : base->second + (step.time - Time{});
+    }
+
     std::map<std::string, Time> times;
     std::map<std::string, std::uint64_t> terms;
     std::map<std::string, NamedOperation> operations;

@@ -2,22 +2,18 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/run/faults/chaos_run.hpp"
 
 namespace whitewater::scenarios {
 
 class FaultsInForce {
   public:
-    using ChaosRuns = std::vector<std::unique_ptr<ChaosRun>>;
-
     // `cluster` and the steps must outlive this object.
-    FaultsInForce(const kv::Cluster& cluster, const ChaosRuns& /*unused*/) : cluster_(cluster) {}
+    explicit FaultsInForce(const kv::Cluster& cluster) : cluster_(cluster) {}
 
     // These remember the step that injects a fault. Call them while the step's event is the world's
     // current cause.

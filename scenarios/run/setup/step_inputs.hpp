@@ -4,8 +4,9 @@
 #include <cstddef>
 #include <map>
 #include <string>
+#include <vector>
 
-#include "scenarios/language/written.hpp"
+#include "scenarios/language/step.hpp"
 
 namespace whitewater::scenarios {
 
@@ -24,19 +25,20 @@ struct EmptyStep {
 // several times needs it only once.
 class StepInputs {
   public:
-    // Says that the step with this index needs input, and why it may turn out to have none.
-    void needed(std::size_t step, const std::string& reason) { missing_.try_emplace(step, reason); }
-    void found(std::size_t step) { missing_[step].clear(); }
+    // `steps` must outlive this object.
+    explicit StepInputs(const std::vector<Step>& steps) : steps_(steps) {}
 
-    // Returns the steps without input by their index, each with the reason.
-    std::map<std::size_t, std::string> missing() const {
-        std::map<std::size_t, std::string> steps = missing_;
-        std::erase_if(steps, [](const auto& step) { return step.second.empty(); });
-        return steps;
+    // Says what input one of the steps has lacked. It had some if `missing` is empty.
+    void note(const Step& step, const std::string& missing) {
+        const auto index = static_cast<std::size_t>(&step - steps_.data());
+        if (missing.empty() || !missing_.contains(index)) missing_[index] = missing;
     }
+    // Returns by their index what the steps lacked; empty for those that had input.
+    const std::map<std::size_t, std::string>& missing() const { return missing_; }
 
   private:
-    std::map<std::size_t, std::string> missing_;  // the reason; empty: the step had input
+    const std::vector<Step>& steps_;
+    std::map<std::size_t, std::string> missing_;
 };
 
 }  // namespace whitewater::scenarios

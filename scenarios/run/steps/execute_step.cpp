@@ -26,9 +26,10 @@ void StepRunner::execute(const Wait& wait, const Step&) {
 
 void StepRunner::execute(const At& at, const Step& step) {
     const Time now = cluster_.world().now();
-    if (time_of(at) < now)
-        fail(Verdict::expectation, step, "at",
-             fmt::format("'{}' is in the past: the time is already {}", step.text, to_text(now)));
+    if (named_.time_of(at) < now)
+        failures_.fail(
+            Verdict::expectation, step, "at",
+            fmt::format("'{}' is in the past: the time is already {}", step.text, to_text(now)));
 }
 
 void StepRunner::execute(const Await& await, const Step& step) {
@@ -37,12 +38,13 @@ void StepRunner::execute(const Await& await, const Step& step) {
 
 void StepRunner::execute(const Elect& elect, const Step& step) {
     const auto chosen = selection_.choose({&elect.who}, key_of(step));
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
+    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
+        return failures_.fail(step, *unmatched);
     const NodeSet who = std::get<0>(chosen).front();
     if (who.size() != 1)
-        return fail(step, {elect.who.at,
-                           fmt::format("only one node can be elected, but '{}' names "
-                                       "{} at {}",
+        return failures_.fail(
+            step,
+            {elect.who.at, fmt::format("only one node can be elected, but '{}' names {} at {}",
                                        step.text, list_of(who), to_text(cluster_.world().now()))});
     const Duration within = elect.within.value_or(campaign_bound(scenario_.setup));
     cursor_ = Electing{std::make_unique<Campaign>(cluster_, scenario_.setup, who.lowest(), within),
@@ -59,25 +61,26 @@ void StepRunner::execute(const Let& let, const Step& step) {
     const Selector& who = term != nullptr ? term->who : std::get<Selector>(let.value);
     const Key key = Key(seed()).with("let").with(let.name);
     const auto chosen = selection_.choose({&who}, key);
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
+    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
+        return failures_.fail(step, *unmatched);
     const NodeSet nodes = std::get<0>(chosen).front();
     if (term == nullptr) return selection_.bind(let.name, nodes);
     const NodeId first = nodes.lowest();
     for (const NodeId id : nodes)
         if (cluster_.view(id).term != cluster_.view(first).term)
-            return fail(step, {who.at, fmt::format("{} is in term {}, but {} is in term {}; name "
-                                                   "one node",
-                                                   name_of(first), cluster_.view(first).term,
-                                                   name_of(id), cluster_.view(id).term)});
+            return failures_.fail(
+                step, {who.at, fmt::format("{} is in term {}, but {} is in term {}; name one node",
+                                           name_of(first), cluster_.view(first).term, name_of(id),
+                                           cluster_.view(id).term)});
     named_.terms[let.name] = cluster_.view(first).term.value;
 }
 
 void StepRunner::execute(const Expect& expect, const Step& step) {
     if (conditions().holds(expect.condition, key_of(step)))
-        return note_input(step, missing_input(conditions(), expect.condition, Watch::Demand::always,
-                                              key_of(step)));
-    miss(Verdict::expectation, step, "expect",
-         why_unmet(step, key_of(step), "failed", cluster_.world().now()));
+        return inputs_.note(step, missing_input(conditions(), expect.condition,
+                                                Watch::Demand::always, key_of(step)));
+    failures_.miss(Verdict::expectation, step, "expect",
+                   why_unmet(step, key_of(step), "failed", cluster_.world().now()));
 }
 
 void StepRunner::execute(const Watch& watch, const Step& step) {
@@ -119,6 +122,15 @@ std::string hint_for(const FaultStep& fault) {
         words, is_leader ? fmt::format("'await {} as old within 5s' or ", words) : "");
 }
 
+// `c1 put x 1 -> ok` precedes `snapshot n2`, but many libraries tell the follower n2 of that commit
+// only with the next heartbeat.
+bool is_behind_first_entry(NodeSet nodes, const kv::Cluster& cluster) {
+    NodeSet have_applied;
+    for (const NodeId id : cluster.up())
+        if (cluster.view(id).applied != raft::Index{}) have_applied.insert(id);
+    return !have_applied.is_empty() && !((nodes & cluster.up()) - have_applied).is_empty();
+}
+
 }  // namespace
 
 void StepRunner::execute(const FaultStep& fault, const Step& step) {
@@ -126,8 +138,8 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const auto chosen = selection_.choose(selectors_of(fault), key);
     if (const auto* nobody = std::get_if<Unmatched>(&chosen)) {
         if (injector_.may_be_idle(fault)) return;
-        fail(step, *nobody);
-        failure_->sentence += hint_for(fault);
+        failures_.fail(step, *nobody);
+        failures_.amend().sentence += hint_for(fault);
         return;
     }
     const auto& nodes = std::get<std::vector<NodeSet>>(chosen);
@@ -138,51 +150,44 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
         cursor_ = Stopping{nodes.front(), &step,
                            cluster_.world().now() + recovery_bound(scenario_.setup)};
     if (!problem.has_value()) return;
-    fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
-    if (problem->at.line == step.at.line) failure_->where = problem->at;
+    failures_.fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
+    if (problem->at.line == step.at.line) failures_.amend().where = problem->at;
 }
 
 void StepRunner::execute(const Administration& request, const Step& step) {
     std::vector<const Selector*> selectors{&request.who};
     if (request.learners) selectors.push_back(&*request.learners);
     const auto chosen = selection_.choose(selectors, key_of(step));
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
+    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
+        return failures_.fail(step, *unmatched);
     const NodeSet who = std::get<0>(chosen).front();
     if (request.restarts_servers()) return begin_restart(request, who, step);
     if (request.kind == Administration::Kind::force_cluster) return force_cluster(who, step);
     const Time now = cluster_.world().now();
     if (request.kind == Administration::Kind::transfer && who.size() > 1)
-        return fail(step,
-                    {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
-                                                 step.text, list_of(who), to_text(now))});
+        return failures_.fail(
+            step, {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
+                                               step.text, list_of(who), to_text(now))});
     const NodeSet learners = request.learners ? std::get<0>(chosen).back() : NodeSet();
     if (!(who & learners).is_empty())
-        return fail(
+        return failures_.fail(
             step, {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
                                                step.text, list_of(who & learners), to_text(now))});
     if (request.kind < Administration::Kind::snapshot)
         return administrator_.submit({request.kind, who, request.lasting, &step, learners});
-    if (request.operation.empty() && !scenario_.setup.is_lenient && is_behind_first_entry(who)) {
+    if (request.operation.empty() && !scenario_.setup.is_lenient &&
+        is_behind_first_entry(who, cluster_)) {
         cursor_ = Lagging{who, &step, cluster_.world().now() + scenario_.setup.raft.election.max};
         return;
     }
     operate(who, step);
 }
 
-// `c1 put x 1 -> ok` precedes `snapshot n2`, but many libraries tell the follower n2 of that commit
-// only with the next heartbeat.
-bool StepRunner::is_behind_first_entry(NodeSet nodes) const {
-    NodeSet have_applied;
-    for (const NodeId id : cluster_.up())
-        if (cluster_.view(id).applied != raft::Index{}) have_applied.insert(id);
-    return !have_applied.is_empty() && !((nodes & cluster_.up()) - have_applied).is_empty();
-}
-
 bool StepRunner::has_caught_up(const Lagging& lagging) {
-    if (is_behind_first_entry(lagging.nodes) && cluster_.world().now() < lagging.deadline)
+    if (is_behind_first_entry(lagging.nodes, cluster_) && cluster_.world().now() < lagging.deadline)
         return false;
     operate(lagging.nodes, *lagging.step);
-    return !failure_.has_value();
+    return !failure().has_value();
 }
 
 void StepRunner::operate(NodeSet nodes, const Step& step) {
@@ -192,7 +197,7 @@ void StepRunner::operate(NodeSet nodes, const Step& step) {
         if (const char* obstacle =
                 name.empty() ? administrator_.take_snapshot(id)
                              : administrator_.operate(id, name, request.seed, key_of(step)))
-            return fail(
+            return failures_.fail(
                 step, {request.who.at, fmt::format("{} can't {} at {}: it {}", name_of(id),
                                                    name.empty() ? "take a snapshot" : "do " + name,
                                                    to_text(cluster_.world().now()), obstacle)});
@@ -202,7 +207,7 @@ std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, c
     if (!via.has_value()) return nobody;
     const auto chosen = selection_.choose({&*via}, key_of(step).with("via"));
     if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) {
-        fail(step, *unmatched);
+        failures_.fail(step, *unmatched);
         return std::nullopt;
     }
     return sim::choose_nodes(std::get<0>(chosen).front(), 1, key_of(step).with("one")).lowest();
@@ -264,8 +269,8 @@ bool StepRunner::is_answered(const Answer& answer) {
     if (!answer.result.has_value()) {
         const sim::World& world = cluster_.world();
         if (world.now() < answer.deadline || world.next_event() <= answer.deadline) return false;
-        has_missed_answer_ = true;
-        return miss(
+        failures_.note_ending(kv::OperationResult::Ending::timed_out);
+        return failures_.miss(
             Verdict::liveness, *answer.step, "outcome",
             fmt::format("'{}' had no outcome yet at {}{}: {}", answer.step->text,
                         to_text(answer.deadline), active_faults_.clause(), describe(cluster_)));
@@ -273,15 +278,14 @@ bool StepRunner::is_answered(const Answer& answer) {
     const ClientOperation& operation = *answer.operation;
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
-    has_missed_answer_ = result.ending == kv::OperationResult::Ending::timed_out;
-    has_wrong_answer_ = result.ending == kv::OperationResult::Ending::answered;
-    const bool goes_on = miss(
+    failures_.note_ending(result.ending);
+    const bool goes_on = failures_.miss(
         Verdict::expectation, *answer.step, "outcome",
         fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
                     kv::describe(operation_kind(operation.kind), result),
                     to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
-    if (failure_ && was_write_interrupted_)
-        failure_->facts.add(raft::FindingFact::write_interrupted);
+    if (failure() && was_write_interrupted_)
+        failures_.amend().facts.add(raft::FindingFact::write_interrupted);
     return goes_on;
 }
 
@@ -302,7 +306,13 @@ void StepRunner::execute(const Load& load, const Step& step) {
     settings.lasting = load.lasting;
     settings.operations = load.operations;
     settings.tag = fmt::format("{}v", loads_.empty() ? "" : std::to_string(loads_.size() + 1));
-    settings.on_failure = [this, number = loads_.size()] { note_failure(number); };
+    settings.on_failure = [this, number = loads_.size()] {
+        const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+        load_records_[number].failure =
+            fmt::format("; when the first one failed at {}, {}{}", to_text(cluster_.world().now()),
+                        leader ? name_of(*leader) + " was the leader" : "there was no leader",
+                        active_faults_.clause());
+    };
     load_records_.push_back({&step, load.lasting.has_value() || load.operations.has_value(), ""});
     loads_.push_back(std::make_unique<kv::Workload>(cluster_, std::move(settings)));
 }

@@ -41,7 +41,8 @@ void prepare_start(const Administration& request, raft::Settings& next) {
 
 void StepRunner::begin_restart(const Administration& request, NodeSet servers, const Step& step) {
     if (request.changes_version() && !cluster_.settings().raft.mixes_versions)
-        return fail(step, {step.at, fmt::format("'{}' needs a second version", step.text)});
+        return failures_.fail(step,
+                              {step.at, fmt::format("'{}' needs a second version", step.text)});
     sim::World& world = cluster_.world();
     const kv::RequestKind kind = request_kind(request.kind);
     const sim::Seq event =
@@ -61,9 +62,9 @@ void StepRunner::end_restart(const Stopping& stopping) {
     const NodeSet gone = world.lost_disks().wiped | cluster_.departed();
     const NodeSet servers = (stopping.nodes & cluster_.servers()) - cluster_.up() - gone;
     if (servers.is_empty())
-        return note_input(*stopping.step,
-                          "a server stays down if it has lost its disk, or has left the cluster");
-    note_input(*stopping.step, "");
+        return inputs_.note(*stopping.step,
+                            "a server stays down if it has lost its disk, or has left the cluster");
+    inputs_.note(*stopping.step, "");
     world.set_cause(stopping.restart);
     world.inject(sim::OnMachines{servers, Restart{}});
     world.set_cause(0);
@@ -76,9 +77,9 @@ void StepRunner::force_cluster(NodeSet who, const Step& step) {
     const char* obstacle = cluster_.obstacle_to_force(who.lowest());
     if (who.size() > 1) obstacle = "only one server can survive";
     if (obstacle != nullptr)
-        return fail(step,
-                    {step.at, fmt::format("quorum-loss recovery can't start from {} at {}: {}",
-                                          list_of(who), to_text(now), obstacle)});
+        return failures_.fail(
+            step, {step.at, fmt::format("quorum-loss recovery can't start from {} at {}: {}",
+                                        list_of(who), to_text(now), obstacle)});
     administrator_.give_up_for_new_cluster();
     const std::string text = print_request(Administration::Kind::force_cluster, names_of(who), {});
     const sim::Seq request =
@@ -94,11 +95,12 @@ void StepRunner::force_cluster(NodeSet who, const Step& step) {
 bool StepRunner::is_forced(const Forcing& forcing) {
     if (!cluster_.is_being_forced()) return true;
     if (cluster_.world().now() < forcing.deadline) return false;
-    fail(Verdict::liveness, *forcing.step, "force",
-         fmt::format("'{}' timed out at {} because the survivor didn't answer reads{}: {}",
-                     forcing.step->text, to_text(forcing.deadline), active_faults_.clause(),
-                     describe(cluster_)));
-    failure_->id = "force.no_cluster";
+    failures_.fail(
+        Verdict::liveness, *forcing.step, "force",
+        fmt::format("'{}' timed out at {} because the survivor didn't answer reads{}: {}",
+                    forcing.step->text, to_text(forcing.deadline), active_faults_.clause(),
+                    describe(cluster_)));
+    failures_.amend().id = "force.no_cluster";
     return false;
 }
 

@@ -9,7 +9,6 @@
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/liveness/recovery_clients.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -42,6 +41,24 @@ sim::DetailList details_of(const Action& action) {
     return details;
 }
 
+// Returns the result of the operation that `await` is about, or null if there is none yet.
+const kv::OperationResult* result_for(const Await& await, const NamedValues& values) {
+    const auto* test = std::get_if<HasOutcome>(&await.condition.test);
+    if (test == nullptr) return nullptr;
+    const auto named = values.operations.find(test->operation);
+    if (named == values.operations.end() || !named->second.result.has_value()) return nullptr;
+    return &*named->second.result;
+}
+
+void lift_faults_of(NodeSet servers, sim::World& world, sim::Seq cause) {
+    world.set_cause(cause);
+    world.inject(sim::Heal{servers});
+    for (const MachineFault& repair : {MachineFault(DiskMends{}), MachineFault(ApplyMends{}),
+                                       MachineFault(ClockMends{}), MachineFault(Resume{})})
+        world.inject(sim::OnMachines{servers, repair});
+    world.set_cause(0);
+}
+
 }  // namespace
 
 StepRunner::StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint64_t seed)
@@ -51,7 +68,7 @@ StepRunner::StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint
       seed_(seed),
       selection_(cluster),
       faults_(cluster),
-      active_faults_(cluster, chaos_runs_),
+      active_faults_(cluster),
       injector_(cluster, selection_, faults_),
       messages_(scenario, cluster) {}
 
@@ -59,46 +76,18 @@ Key StepRunner::key_of(const Step& step) const {
     return Key(seed()).with("step").with(step.cause).with(step.ordinal);
 }
 
-Time StepRunner::time_of(const At& at) const {
-    const auto base = named_.times.find(at.base);
-    return base == named_.times.end() ? at.time : base->second + (at.time - Time{});
-}
-
 Conditions StepRunner::conditions() const {
     return {cluster_, selection_, named_, loads_, messages_, faults_, chaos_runs_};
 }
 
 void StepRunner::wake_up() {
-    if (failure_.has_value()) return;
-    for (run_due_steps(); failure_.has_value() && may_skip_failure(); run_due_steps()) {
-        if (!first_skipped_) first_skipped_ = failure_;
-        failure_.reset();
-        has_missed_answer_ = false;
-        cursor_ = Nothing{};
-    }
-}
-
-bool StepRunner::is_lenient(const Step& step) const {
-    return scenario_.setup.is_lenient || step.at.line < lenient_before_;
-}
-
-// `lenient on` forgives a step that didn't get the cluster where the scenario wanted it: a refusal,
-// a timeout, or a step that can't apply. It doesn't forgive what the cluster did wrong.
-bool StepRunner::may_skip_failure() const {
-    return !failure_->kind.has(Trait::never_forgiven) && !has_wrong_answer_ &&
-           is_lenient(*failed_step_);
-}
-
-bool StepRunner::fails_silently(const Step& step) {
-    if (!first_skipped_ || !is_lenient(step) || step.is_quality || has_wrong_answer_) return false;
-    failure_.emplace();
-    failed_step_ = &step;
-    return true;
+    if (failure().has_value()) return;
+    for (run_due_steps(); failure() && failures_.skip(); run_due_steps()) cursor_ = Nothing{};
 }
 
 void StepRunner::run_due_steps() {
     check_watches();
-    while (!failure_.has_value() && can_continue()) {
+    while (!failure().has_value() && can_continue()) {
         const bool waited_for_event = std::holds_alternative<Awaiting>(cursor_) ||
                                       std::holds_alternative<Answer>(cursor_) ||
                                       std::holds_alternative<Electing>(cursor_);
@@ -113,8 +102,8 @@ void StepRunner::run_due_steps() {
         // An `at` starts only when its time has come. So a step that is added with an `at` changes
         // no event before that time.
         const auto* at = std::get_if<At>(&step.action);
-        if (at != nullptr && time_of(*at) > cluster_.world().now()) {
-            cursor_ = Until{time_of(*at)};
+        if (at != nullptr && named_.time_of(*at) > cluster_.world().now()) {
+            cursor_ = Until{named_.time_of(*at)};
             next_cause_ = last_step_event_;
             break;
         }
@@ -173,21 +162,20 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
             return true;
         }
     } else if (conditions().holds(await.condition, awaiting.key)) {
-        note_input(*awaiting.step, missing_input(conditions(), await.condition,
-                                                 Watch::Demand::always, awaiting.key));
+        inputs_.note(*awaiting.step, missing_input(conditions(), await.condition,
+                                                   Watch::Demand::always, awaiting.key));
         return true;
     }
     const Step& step = *awaiting.step;
     const Time now = cluster_.world().now();
-    if (const kv::OperationResult* other = result_for(await)) {
-        has_missed_answer_ = other->ending == kv::OperationResult::Ending::timed_out;
-        has_wrong_answer_ = other->ending == kv::OperationResult::Ending::answered;
-        return miss(Verdict::expectation, step, "outcome",
-                    why_unmet(step, awaiting.key, "failed", now));
+    if (const kv::OperationResult* other = result_for(await, named_)) {
+        failures_.note_ending(other->ending);
+        return failures_.miss(Verdict::expectation, step, "outcome",
+                              why_unmet(step, awaiting.key, "failed", now));
     }
-    if (now < awaiting.deadline || fails_silently(step)) return false;
-    return miss(Verdict::liveness, step, "await",
-                why_unmet(step, awaiting.key, "timed out", awaiting.deadline));
+    if (now < awaiting.deadline || failures_.fails_silently(step)) return false;
+    return failures_.miss(Verdict::liveness, step, "await",
+                          why_unmet(step, awaiting.key, "timed out", awaiting.deadline));
 }
 
 bool StepRunner::is_elected(const Electing& electing) {
@@ -196,8 +184,8 @@ bool StepRunner::is_elected(const Electing& electing) {
     if (cluster_.world().now() < campaign.deadline()) return false;
     const std::string obstacle = campaign.obstacle();
     campaign.end();
-    if (fails_silently(*electing.step)) return false;
-    return miss(
+    if (failures_.fails_silently(*electing.step)) return false;
+    return failures_.miss(
         Verdict::liveness, *electing.step, "elect",
         obstacle.empty()
             ? fmt::format("'{}' timed out at {}{}: {}", electing.step->text,
@@ -217,26 +205,16 @@ bool StepRunner::has_stopped(Stopping& stopping) {
     // A random scenario may stop n1 while its disk needs a minute for each sync. That isn't the
     // Raft's fault, so n1 gets a second chance. See Lenient.LiftsTheFaultsOfAServerThatCannotStop.
     if (scenario_.setup.is_lenient && !std::exchange(stopping.are_faults_lifted, true)) {
-        lift_faults_of(running);
+        lift_faults_of(running, world, last_step_event_);
         stopping.deadline = world.delays_end() + recovery_bound(scenario_.setup);
         return false;
     }
-    fail(Verdict::liveness, *stopping.step, "stop",
-         fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
-                     stopping.step->text, to_text(world.now()), list_of(running),
-                     active_faults_.clause()));
-    failure_->id = "stop.endless_shutdown";
+    failures_.fail(Verdict::liveness, *stopping.step, "stop",
+                   fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
+                               stopping.step->text, to_text(world.now()), list_of(running),
+                               active_faults_.clause()));
+    failures_.amend().id = "stop.endless_shutdown";
     return false;
-}
-
-void StepRunner::lift_faults_of(NodeSet servers) {
-    sim::World& world = cluster_.world();
-    world.set_cause(last_step_event_);
-    world.inject(sim::Heal{servers});
-    for (const MachineFault& repair : {MachineFault(DiskMends{}), MachineFault(ApplyMends{}),
-                                       MachineFault(ClockMends{}), MachineFault(Resume{})})
-        world.inject(sim::OnMachines{servers, repair});
-    world.set_cause(0);
 }
 
 NodeSet StepRunner::servers_named_by(const Step& step) const {
@@ -256,14 +234,6 @@ NodeSet StepRunner::servers_named_by(const Step& step) const {
     return nodes == nullptr ? NodeSet() : nodes->front();
 }
 
-const kv::OperationResult* StepRunner::result_for(const Await& await) const {
-    const auto* test = std::get_if<HasOutcome>(&await.condition.test);
-    if (test == nullptr) return nullptr;
-    const auto named = named_.operations.find(test->operation);
-    if (named == named_.operations.end() || !named->second.result.has_value()) return nullptr;
-    return &*named->second.result;
-}
-
 void StepRunner::check_watches() {
     if (watches_.empty()) return;
     const Time now = cluster_.world().now();
@@ -279,14 +249,14 @@ bool StepRunner::check_watch(ActiveWatch& active) {
     const bool wanted = watch.demand == Watch::Demand::always;
     if (conditions().holds(watch.condition, active.key) != wanted) {
         active.until = cluster_.world().now();  // the watch ends, but the cursor still waits
-        return miss(Verdict::expectation, *active.step, wanted ? "always" : "never",
-                    why_unmet(*active.step, active.key, "was violated", active.until));
+        return failures_.miss(Verdict::expectation, *active.step, wanted ? "always" : "never",
+                              why_unmet(*active.step, active.key, "was violated", active.until));
     }
     if (active.had_input) return true;
     const std::string missing =
         missing_input(conditions(), watch.condition, watch.demand, active.key);
     active.had_input = missing.empty();
-    note_input(*active.step, missing);
+    inputs_.note(*active.step, missing);
     return true;
 }
 
@@ -314,7 +284,7 @@ bool StepRunner::is_over() const {
 }
 
 bool StepRunner::has_failed_on_election() const {
-    const Condition* condition = failure_ && last_step_ ? condition_of(*last_step_) : nullptr;
+    const Condition* condition = failure() && last_step_ ? condition_of(*last_step_) : nullptr;
     if (condition == nullptr || cluster_.elections() == 0) return false;
     // After `await leader`, the scenario knows of that election, and a failed step counts.
     const auto waits = [](const Step& step) {
@@ -328,7 +298,7 @@ bool StepRunner::has_failed_on_election() const {
 }
 
 bool StepRunner::is_met_too_late(const RecoveryClients& later) const {
-    if (has_missed_answer_) return later.are_done();
+    if (failures_.has_missed_answer()) return later.are_done();
     const auto* awaiting = std::get_if<Awaiting>(&cursor_);
     if (awaiting == nullptr || std::holds_alternative<HasLeader>(awaiting->await->condition.test))
         return cluster_.leader_count() > 0;  // after healing, another one may win
@@ -346,33 +316,6 @@ std::string StepRunner::why_unmet(const Step& step, Key key, const char* verb, T
                        describe(cluster_));
 }
 
-Finding StepRunner::finding_for(Verdict verdict, const Step& step, std::string name,
-                                const std::string& sentence) const {
-    Finding finding = make_finding(verdict, id_for(std::move(name) + ".step", step.text),
-                                   sequence_.where() + sentence, {step.text});
-    finding.where = step.at;
-    return found_now(std::move(finding), cluster_.world());
-}
-
-bool StepRunner::miss(Verdict verdict, const Step& step, std::string name,
-                      const std::string& sentence) {
-    if (!step.is_quality) {
-        fail(verdict, step, std::move(name), sentence);
-        return false;
-    }
-    if (missed_steps_.insert(&step - scenario_.steps.data()).second)
-        missed_qualities_.push_back(finding_for(verdict, step, std::move(name), sentence));
-    note_input(step, "");                            // a check that has failed isn't vacuous
-    has_missed_answer_ = has_wrong_answer_ = false;  // they describe failure()
-    return true;
-}
-
-void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
-                      const std::string& sentence) {
-    failure_ = finding_for(verdict, step, std::move(name), sentence);
-    failed_step_ = &step;
-}
-
 std::string StepRunner::what_is_running() const {
     if (last_step_ == nullptr) return "no step has started";
     const std::string step = fmt::format("'{}' (line {})", last_step_->text, last_step_->at.line);
@@ -387,13 +330,6 @@ std::string StepRunner::what_is_running() const {
         std::holds_alternative<Lagging>(cursor_))
         what = step + " is not over";
     return what + active_faults_.clause();
-}
-
-void StepRunner::fail(const Step& step, const Unmatched& unmatched) {
-    if (fails_silently(step)) return;
-    fail(Verdict::expectation, step, "selector", unmatched.sentence + active_faults_.clause());
-    // A selector that a program has built or copied has no place in this line.
-    if (unmatched.at.line == step.at.line) failure_->where = unmatched.at;
 }
 
 }  // namespace whitewater::scenarios

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -21,6 +20,7 @@
 #include "scenarios/run/faults/injector.hpp"
 #include "scenarios/run/setup/selection.hpp"
 #include "scenarios/run/setup/step_inputs.hpp"
+#include "scenarios/run/steps/step_failures.hpp"
 #include "scenarios/run/steps/step_sequence.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 
@@ -63,19 +63,12 @@ class StepRunner {
     bool is_over() const;
 
     // Returns the failure of a step. No step runs after it.
-    const std::optional<Finding>& failure() const { return failure_; }
-    // Returns the step of failure(). REQUIRES: there is a failure.
-    const Step* failed_step() const { return failed_step_; }
+    const std::optional<Finding>& failure() const { return failures_.failure(); }
+    const StepFailures& failures() const { return failures_; }
     // Returns how many of the scenario's first steps have begun at least once.
     std::size_t begun_count() const { return begun_count_; }
     // Returns the servers that the step's condition or `via` selects now.
     NodeSet servers_named_by(const Step& step) const;
-    // Returns the first failure of each step with `ideally`. The steps go on after these.
-    const std::vector<Finding>& missed_qualities() const { return missed_qualities_; }
-    // With `lenient on`, returns the first step that failed and was skipped.
-    const std::optional<Finding>& first_skipped() const { return first_skipped_; }
-    // Returns true if the step of failure() has failed because an operation got no answer in time.
-    bool has_missed_answer() const { return has_missed_answer_; }
     // Returns true if the step of failure() denies a leader or a term, before any step has
     // waited for one.
     bool has_failed_on_election() const;
@@ -88,9 +81,8 @@ class StepRunner {
     // Stops all loads and chaos, and undoes the faults that chaos injected.
     void stop_everything();
 
-    void make_inert(FaultKind kind) { injector_.make_inert(kind); }
-    void make_inert(sim::Seq fault_on) { injector_.make_inert(fault_on); }
-    void make_lenient_before(int line) { lenient_before_ = line; }
+    Injector& injector() { return injector_; }
+    void make_lenient_before(int line) { failures_.make_lenient_before(line); }
     Conditions conditions() const;
     const FaultCounts& faults() const { return faults_; }
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs() const { return chaos_runs_; }
@@ -159,26 +151,16 @@ class StepRunner {
     // Returns the seed for random choices, which differs in each round of a `repeat` block.
     std::uint64_t seed() const { return sequence_.seed_in_round(seed_); }
     Key key_of(const Step& step) const;
-    Time time_of(const At& at) const;
     // Adds a step to the trace, or a round if `action` is null. It causes the next events.
     void announce(const std::string& text, int line, const Action* action);
     void wake_up();
-    bool is_lenient(const Step& step) const;
-    bool may_skip_failure() const;
-    // Fails the step without composing a sentence, if it will be skipped and nobody will read that.
-    // Returns false otherwise. REQUIRES: it is no assertion and no `stop`.
-    bool fails_silently(const Step& step);
     void run_due_steps();
     void fall_asleep();
     bool can_continue();
     bool is_met(const Awaiting& awaiting);
-    // Returns the result of the operation that `await` is about, or null if there is none yet.
-    const kv::OperationResult* result_for(const Await& await) const;
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     bool has_stopped(Stopping& stopping);
-    void lift_faults_of(NodeSet servers);
-    bool is_behind_first_entry(NodeSet nodes) const;
     bool has_caught_up(const Lagging& lagging);
     // Takes a snapshot, or does an operation of the adapter, on each of the nodes.
     void operate(NodeSet nodes, const Step& step);
@@ -190,18 +172,6 @@ class StepRunner {
     void check_watches();
     // Returns false if the watch is violated now, and that ends the steps.
     bool check_watch(ActiveWatch& active);
-    void note_input(const Step& step, const std::string& missing);
-    void note_failure(std::size_t load);
-    std::string why_empty(std::size_t load) const;
-    std::optional<EmptyStep> unanswered_operations() const;
-    Finding finding_for(Verdict verdict, const Step& step, std::string name,
-                        const std::string& sentence) const;
-    // Records that the cluster didn't do what the step demands. Returns true if the steps go on,
-    // because that was only a quality.
-    bool miss(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
-    // Ends the steps, even if this one states a quality.
-    void fail(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
-    void fail(const Step& step, const Unmatched& unmatched);
     // Returns "'STEP' failed at TIME because ...", with `verb` for "failed". REQUIRES: the step has
     // a condition.
     std::string why_unmet(const Step& step, Key key, const char* verb, Time time) const;
@@ -231,6 +201,7 @@ class StepRunner {
     NamedValues named_;
     FaultCounts faults_;
     FaultsInForce active_faults_;
+    StepFailures failures_{scenario_, sequence_, cluster_.world(), active_faults_};
     Injector injector_;
     Administrator administrator_{cluster_};
     MessageCounts messages_;
@@ -238,7 +209,7 @@ class StepRunner {
     std::vector<LoadRecord> load_records_;  // of each load in loads_
     std::vector<std::unique_ptr<ChaosRun>> chaos_runs_;
     std::vector<ActiveWatch> watches_;
-    StepInputs inputs_;
+    StepInputs inputs_{scenario_.steps};
     Cursor cursor_;
     Time asleep_until_;
     const kv::Workload* awaited_load_ = nullptr;  // whose end also wakes the steps
@@ -251,15 +222,7 @@ class StepRunner {
     std::uint64_t checked_changes_ = ~std::uint64_t{0};
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
     std::uint64_t answered_operations_ = 0;  // operations without `->`
-    std::optional<Finding> failure_;
-    const Step* failed_step_ = nullptr;
     std::size_t begun_count_ = 0;
-    std::optional<Finding> first_skipped_;
-    int lenient_before_ = 0;
-    std::vector<Finding> missed_qualities_;
-    std::set<std::ptrdiff_t> missed_steps_;  // the indexes of their steps
-    bool has_missed_answer_ = false;
-    bool has_wrong_answer_ = false;  // the step of failure() got an answer that it doesn't allow
     bool was_write_interrupted_ = false;  // by a change of leaders; only for the latest outcome
 };
 

@@ -133,7 +133,8 @@ bool awaits_convergence(const Step* step) {
 void UnmetSteps::explain(Finding& finding) const {
     using enum raft::FindingFact;
     using enum StepDemand;
-    const Step* step = finding.verdict == Verdict::vacuous ? nullptr : steps.failed_step();
+    const Step* step =
+        finding.verdict == Verdict::vacuous ? nullptr : steps.failures().failed_step();
     Scenario begun = fitted.scenario();
     begun.steps.resize(steps.begun_count());
     // The effects are judged at the end, when later steps have run, too.

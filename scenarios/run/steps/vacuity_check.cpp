@@ -89,10 +89,6 @@ void VacuityCheck::add(const EmptyStep& empty) {
 
 namespace {
 
-std::size_t index_of(const Step& step, const Scenario& scenario) {
-    return static_cast<std::size_t>(&step - scenario.steps.data());
-}
-
 // Returns true if the step says what should become of an operation, asks one node on purpose, or
 // looks at what clients wrote.
 bool looks_at_operations(const Step& step) {
@@ -110,28 +106,7 @@ bool looks_at_operations(const Step& step) {
     });
 }
 
-}  // namespace
-
-// Records whether a check that has just passed looked at anything. `missing` says what it lacked.
-void StepRunner::note_input(const Step& step, const std::string& missing) {
-    const std::size_t index = index_of(step, scenario_);
-    if (missing.empty())
-        inputs_.found(index);
-    else
-        inputs_.needed(index, missing);
-}
-
-// Records what the first operation of a load met, because it got no answer.
-void StepRunner::note_failure(std::size_t load) {
-    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
-    load_records_[load].failure =
-        fmt::format("; when the first one failed at {}, {}{}", to_text(cluster_.world().now()),
-                    leader ? name_of(*leader) + " was the leader" : "there was no leader",
-                    active_faults_.clause());
-}
-
-std::string StepRunner::why_empty(std::size_t load) const {
-    const kv::Workload& work = *loads_[load];
+std::string why_empty(const kv::Workload& work, const std::string& first_failure) {
     if (work.issued() == 0) return "no operation was due before it ended";
     if (work.answered() > 0)
         return fmt::format("its {} operations all failed, because each cas expected another value",
@@ -139,16 +114,12 @@ std::string StepRunner::why_empty(std::size_t load) const {
     const std::uint64_t unanswered = work.issued() - work.refused();
     return fmt::format("of its {} operation{}, {} got no answer and {} {} refused{}", work.issued(),
                        work.issued() == 1 ? "" : "s", unanswered, work.refused(),
-                       work.refused() == 1 ? "was" : "were", load_records_[load].failure);
+                       work.refused() == 1 ? "was" : "were", first_failure);
 }
 
-// Returns the first operation of a step if no operation got an answer and no step expects that.
-std::optional<EmptyStep> StepRunner::unanswered_operations() const {
-    const auto is_answered = [](const auto& load) { return load->answered() > 0; };
-    if (open_operations_ > 0 || answered_operations_ > 0 ||
-        std::ranges::any_of(loads_, is_answered))
-        return std::nullopt;
-    const std::vector<Step>& steps = scenario_.steps;
+// Returns the first operation of the steps, unless a step expects that it gets no answer.
+// REQUIRES: no operation got one.
+std::optional<EmptyStep> unanswered_operation(const std::vector<Step>& steps) {
     if (std::ranges::any_of(steps, looks_at_operations)) return std::nullopt;
     for (const Step& step : steps)
         if (std::holds_alternative<ClientOperation>(step.action))
@@ -160,17 +131,23 @@ std::optional<EmptyStep> StepRunner::unanswered_operations() const {
     return std::nullopt;
 }
 
+}  // namespace
+
 std::vector<EmptyStep> StepRunner::empty_steps() const {
     StepInputs inputs = inputs_;
+    // A check that has failed isn't vacuous.
+    for (const Step* step : failures_.missed_steps()) inputs.note(*step, "");
+    bool has_answers = answered_operations_ > 0;
     for (std::size_t i = 0; i < loads_.size(); ++i) {
-        const std::size_t index = index_of(*load_records_[i].step, scenario_);
-        if (loads_[i]->answered() > loads_[i]->mismatched())
-            inputs.found(index);
-        else
-            inputs.needed(index, why_empty(i));
+        const kv::Workload& work = *loads_[i];
+        const bool has_succeeded = work.answered() > work.mismatched();
+        inputs.note(*load_records_[i].step,
+                    has_succeeded ? "" : why_empty(work, load_records_[i].failure));
+        if (work.answered() > 0) has_answers = true;
     }
     std::vector<EmptyStep> empty = administrator_.empty_steps();
     for (const auto& [index, reason] : inputs.missing()) {
+        if (reason.empty()) continue;
         const Step& step = scenario_.steps[index];
         const auto* load = std::get_if<Load>(&step.action);
         const bool is_load = load != nullptr;
@@ -185,7 +162,8 @@ std::vector<EmptyStep> StepRunner::empty_steps() const {
             {fmt::format("'{}' {} nothing", step.text, is_load ? "achieved" : "checked"), reason,
              step.at, is_load ? "no_success" : "no_input", step.text});
     }
-    if (const std::optional<EmptyStep> operation = unanswered_operations())
+    if (has_answers || open_operations_ > 0) return empty;
+    if (const std::optional<EmptyStep> operation = unanswered_operation(scenario_.steps))
         empty.push_back(*operation);
     return empty;
 }
