@@ -102,8 +102,7 @@ bool has_statement(const Step& step, Condition condition) {
 void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace& trace,
                 Explanation& explanation) {
     const auto is_wrong = [&](const Statement& statement) {
-        return statement.topic == Topic::violation ? statement.seq >= grave
-                                                   : !statement.gist.empty();
+        return statement.topic == Topic::violation ? statement.seq >= grave : statement.is_mistake;
     };
     const auto first_with = [&](const auto& condition) {
         return std::ranges::find_if(
@@ -199,10 +198,10 @@ decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
     if (decisions::WrongDecision reason = missed_answer(run)) return reason;
     const bool is_stall = run.index().kind_of_finding().is(Family::recovery);
     decisions::WrongDecision last;
-    if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
+    if (!has_lead(told)) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
     if (told.check == name_of(raft::Check::state_machine_safety))
         last = commit_of_other_entry(run, run[told.cause]);
-    if (!last && told.gist.empty()) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
+    if (!last && !has_lead(told)) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
     const sim::Record& later = run[last ? last->seq : told.cause];
     if (later.node == nobody) return last;
     const decisions::WrongDecision wrong = wrong_message(run, later.seq + 1, later.node);
@@ -238,7 +237,7 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.names_line = names_line(decision);
     explanation.cause = decision.seq;
     explanation.detected_at = 0;
-    explanation.is_decision = !decision.rule.empty();
+    explanation.is_decision = decision.is_mistake;
     explanation.rule = decision.rule;
     explanation.check.clear();
     explanation.decision = explanation.is_decision ? decision.words() : "";
@@ -366,7 +365,7 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
             explanation.decision.insert(0, input.text);
     const decisions::WrongDecision decision = unreported_decision(run, explanation);
     if (decision && confirm(*decision, trace, explanation)) {
-        if (explanation.gist.empty()) {
+        if (!has_lead(explanation)) {
             drop_circumstances(steps, index.event(decision->seq));
             explanation = confirmed_steps(steps, trace, 0);
         }

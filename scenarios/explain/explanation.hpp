@@ -52,6 +52,11 @@ struct Explanation {
     sim::Seq detected_at = 0;  // the event at which a check saw the mistake of `cause`; 0: the same
 };
 
+// Returns true if an event is known to have led to the failure. The gist then describes it.
+inline bool has_lead(const Explanation& explanation) {
+    return !explanation.gist.empty();
+}
+
 // Returns true if the event is the cause, or the later one at which a check saw that mistake.
 inline bool is_at_cause(sim::Seq event, const Explanation& explanation) {
     return event == (explanation.detected_at != 0 ? explanation.detected_at : explanation.cause);

@@ -72,16 +72,18 @@ bool may_change_members(const sim::Record& event) {
 // several decisions, the last one is the most specific.
 void sum_up(const Step& step, Explanation& explanation) {
     const Statement* violation = nullptr;
+    const Statement* mistake = nullptr;
     for (const Statement& statement : step.statements) {
         if (statement.topic == Topic::violation && violation == nullptr) violation = &statement;
-        if (statement.topic != Topic::violation && !statement.gist.empty())
-            explanation.gist = statement.gist;
+        if (statement.topic != Topic::violation && statement.is_mistake) mistake = &statement;
     }
-    if (violation == nullptr) return;
-    explanation.rule = violation->rule;
-    if (!explanation.gist.empty()) return;
-    explanation.gist = violation->gist;
-    explanation.check = violation->check;
+    if (violation != nullptr) explanation.rule = violation->rule;
+    if (mistake != nullptr) {
+        explanation.gist = mistake->gist;
+    } else if (violation != nullptr) {
+        explanation.gist = violation->gist;
+        explanation.check = violation->check;
+    }
 }
 
 std::string abridged_words_of(Step step, const Explanation& explanation, const sim::Trace& trace) {
@@ -94,7 +96,7 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
 }
 
 bool has_stopped_unexplained(const Explanation& explanation, const sim::Trace& trace) {
-    if (!explanation.gist.empty() || trace.findings.empty()) return false;
+    if (has_lead(explanation) || trace.findings.empty()) return false;
     return finding_kind(trace.findings.front()).has(Trait::ends_program);
 }
 
@@ -134,7 +136,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
     // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
     // nothing. But a safety failure whose sentences cite more than one event does have evidence.
     const bool has_stopped = trace.findings.front().verdict == "safety" && cited.size() > 1;
-    if (essential.size() == 1 && explanation.gist.empty() && !has_stopped) return {};
+    if (essential.size() == 1 && !has_lead(explanation) && !has_stopped) return {};
     if (cited.size() < max_cited_events) cited.push_back(arrival_before(cause, trace));
     // arrival_before() returns 0 if the cause is no reaction to a message.
     std::erase(cited, 0);

@@ -255,12 +255,12 @@ std::optional<Statement> no_commit_in_term(TraceIndex& trace, Seq seq) {
         "entry that it knew of was {1.entry}, so it could not know what else earlier leaders had "
         "committed.",
         {state, EntryCopy{state.node, known, seq, Presence::in_log}});
-    early.gist = fmt::format(
+    early.as_mistake(fmt::format(
         "{} {} before it had committed an entry of its own term {}, so it could not know what "
         "earlier leaders had committed.",
         name_of(state.node),
         trace.is(seq, TraceKind::configured) ? "changed the members" : "answered a read",
-        state.term);
+        state.term));
     return early;
 }
 
@@ -291,7 +291,7 @@ std::optional<Statement> old_term_commit(TraceIndex& trace, EntryId entry, Seq c
                 {EntryCopy{rival, last, committed, Presence::in_log},
                  EntryCopy{rival, entry, committed, Presence::absent}})
             .cite(EntryCopy{event.node, entry, committed, Presence::in_log})
-            .with_summary(
+            .as_mistake_from(
                 "{1.node}, the leader of term {1.term}, committed {3.entry}, although {3.node} "
                 "could still win an election and overwrite it.");
     }

@@ -74,11 +74,11 @@ std::string miscounted_message(const TraceIndex& trace, const Record& counted) {
 
 // Returns what the leader counted as votes by mistake; empty if nothing.
 std::string miscount_sentences(const TraceIndex& trace, const Ballots& ballots, Term term) {
+    // A guest's own vote is inferred from its role, so it may have counted nothing.
+    if ((ballots.miscounted - NodeSet::of(ballots.leader)).is_empty()) return {};
     std::string messages;
     for (const Record& counted : ballots.miscounts)
         messages += (messages.empty() ? "" : " and ") + miscounted_message(trace, counted);
-    // A guest's own vote is inferred from its role, so it may have counted nothing.
-    if (messages.empty() || ballots.miscounted == NodeSet::of(ballots.leader)) return {};
     return fmt::format(
         " {0} also counted {1}, but {2} had sent it no vote in term {3}. The mistake is {0}'s.",
         name_of(ballots.leader), messages, list_of(ballots.miscounted), term);
@@ -155,7 +155,7 @@ Statement vote_at(TraceIndex& trace, Seq seq, const Record& request) {
     if (own <= offered) return vote;
     vote.remarks = {{voter, "voted for a worse log"}};
     return vote.say(" A voter must refuse a candidate whose log is less up to date than its own.")
-        .with_summary(
+        .as_mistake_from(
             "{0.node} voted for {0.peer} in term {0.term}, although its own log was more up to "
             "date.");
 }
@@ -246,11 +246,10 @@ void ExplanationBuilder::add_votes(Seq election) {
     const NodeSet unused = ballots.votes.is_empty() ? NodeSet{} : ballots.uncounted;
     std::erase_if(votes,
                   [&](const auto& vote) { return unused.contains(trace_.event(vote.seq).node); });
-    const auto is_wrong = [](const Statement& vote) { return !vote.gist.empty(); };
-    const bool has_wrong_one = std::ranges::any_of(votes, is_wrong);
-    for (const Statement& vote : votes)
-        if (is_wrong(vote) == has_wrong_one)
-            steps_.add(has_wrong_one ? essential : context, {vote});
+    const bool has_wrong_vote = std::ranges::any_of(votes, &Statement::is_mistake);
+    if (has_wrong_vote)
+        std::erase_if(votes, [](const Statement& vote) { return !vote.is_mistake; });
+    for (const Statement& vote : votes) steps_.add(has_wrong_vote ? essential : context, {vote});
 }
 
 // Adds the vote that the miscounted message carried, which belongs to another term.

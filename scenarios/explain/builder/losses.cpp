@@ -241,7 +241,7 @@ void ExplanationBuilder::add_unsynced_ack(NodeId server, EntryId entry, Seq cras
             "{0.node} acknowledged the log up to entry {0.index} to {0.peer}, but its disk held "
             "the log only up to entry {1.durable}.",
             {trace_.cite(seq, does(server, TraceKind::ack_sent)), state});
-        early.gist = early.text;
+        early.as_mistake(early.text);
         return steps_.add(detail, {early});
     }
 }

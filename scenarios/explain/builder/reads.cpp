@@ -40,10 +40,10 @@ std::optional<Statement> unconfirmed_read(const TraceIndex& trace, const Record&
         heard.is_empty() ? "from no other server" : "only from " + list_of(heard);
     const NodeSet learners = heard & members.learners();
     alone.remarks = {{served.node, "outdated leader"}};
-    alone.gist = fmt::format(
+    alone.as_mistake(fmt::format(
         "{} answered a read although no majority had confirmed that it still led: since the "
         "client's call, it had heard {}{}.",
-        name_of(served.node), whom, learners.is_empty() ? "" : ", and a learner has no vote");
+        name_of(served.node), whom, learners.is_empty() ? "" : ", and a learner has no vote"));
     alone.say(
         fmt::format("Between the client's call and this answer, {} heard {}, so no majority "
                     "confirmed that it was still leader.",
@@ -86,14 +86,14 @@ void ExplanationBuilder::add_successor(Seq served, Seq rival, std::vector<Statem
         .add("{0.node} had become leader of term {0.term}.",
              {trace_.cite(rival, wins(won.node, Term{won.term}))});
     // A read before the leader's first commit is the more telling mistake.
-    if (statements.back().gist.empty())
-        deposed.gist =
+    if (!statements.back().is_mistake)
+        deposed.as_mistake(
             fmt::format("{} answered a read{}, although {} had become leader of term {} by then.",
                         name_of(read.node),
                         follows_older_reply(trace_, read)
                             ? " on a reply that had been sent before the read began"
                             : "",
-                        name_of(won.node), Term{won.term});
+                        name_of(won.node), Term{won.term}));
     statements.push_back(deposed);
     add_active_partition(served);
     add_lease(read.node, served);

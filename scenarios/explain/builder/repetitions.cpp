@@ -55,7 +55,7 @@ std::optional<Statement> repeated_execution(const TraceIndex& trace, const Call&
         write.seq != 0)
         repeated.say(
             fmt::format(", followed by {} as {}", execution(write), kv::name(entry_of(write))));
-    return repeated.say(".").with_summary(
+    return repeated.say(".").as_mistake_from(
         "{0.node} executed {0.request} again as {0.entry}, although it had taken effect as "
         "{2.entry}.");
 }

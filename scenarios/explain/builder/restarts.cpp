@@ -43,9 +43,9 @@ std::optional<Statement> forgotten_state(const TraceIndex& trace, const Record& 
         restart.term == held.term && held.peer != nobody && held.peer != restart.peer;
     if (!forgot_term && !forgot_vote) return std::nullopt;
     const std::string server = name_of(restart.node);
-    forgotten.gist =
+    forgotten.as_mistake(
         fmt::format("{} restarted without {}term {}, although it had reported that as durable.",
-                    server, forgot_term ? "" : "its vote of ", Term{held.term});
+                    server, forgot_term ? "" : "its vote of ", Term{held.term}));
     return forgotten.say(fmt::format("But it had reported term {}{} as durable, so {} forgot {}.",
                                      Term{held.term},
                                      forgot_term ? "" : " and a vote for " + name_of(held.peer),
@@ -88,7 +88,7 @@ std::optional<Statement> torn_record(const TraceIndex& trace, const Record& rest
             "complete. So it read {1.entry}, which is not the one that it had appended at index "
             "{0.index}.",
             {trace.cite(written.at(read.a), appends), trace.cite(read.seq, appends)})
-        .with_summary(
+        .as_mistake_from(
             "{0.node} took a torn record for a whole one, and so read a wrong {3.entry}.");
 }
 

@@ -369,9 +369,9 @@ class Milestones {
         failed.say(fmt::format("The sync of {}'s {} failed, so what it had written may be lost. ",
                                server, file));
         if (!went_on) return failed.say("It stopped.");
-        failed.gist =
+        failed.as_mistake(
             fmt::format("{} went on after a sync of its {} had failed, and relied on that write.",
-                        server, file);
+                        server, file));
         return failed.add("But it went on without reading its disk again.",
                           {none({Kind::crash, event.node}, event.seq, next)});
     }

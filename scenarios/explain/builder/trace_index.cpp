@@ -129,7 +129,7 @@ Statement TraceIndex::happened(Seq seq) const {
     if (is(seq, proposed) || is(seq, applied) || is(seq, configured) || is(seq, TraceKind::members))
         statement.entries = {entry_of(event(seq))};
     // An explanation names a cleared vote only if the term stayed the same.
-    if (is(seq, voted) && event(seq).peer == nobody) statement.gist = statement.text;
+    if (is(seq, voted) && event(seq).peer == nobody) statement.as_mistake(statement.text);
     return statement;
 }
 

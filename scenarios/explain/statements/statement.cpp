@@ -156,6 +156,7 @@ Statement& Statement::about(sim::Seq event) {
 }
 
 Statement& Statement::with_rule(const char* its_rule) {
+    is_mistake = true;
     rule = its_rule;
     return *this;
 }
@@ -163,6 +164,16 @@ Statement& Statement::with_rule(const char* its_rule) {
 Statement& Statement::with_summary(const char* form) {
     gist = filled_from(facts, form);
     return *this;
+}
+
+Statement& Statement::as_mistake(std::string its_gist) {
+    is_mistake = true;
+    gist = std::move(its_gist);
+    return *this;
+}
+
+Statement& Statement::as_mistake_from(const char* form) {
+    return as_mistake(filled_from(facts, form));
 }
 
 std::vector<sim::Seq> Statement::events() const {

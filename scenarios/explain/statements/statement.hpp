@@ -53,9 +53,13 @@ struct Statement {
     Statement& cite(CitedFact fact);
     // Sets the event that the gist describes, which a report marks.
     Statement& about(sim::Seq event);
+    // Marks it as a mistake, and says what a correct server does instead.
     Statement& with_rule(const char* its_rule);
     // Sets the gist from a template, in which {0} is the first fact that the statement has cited.
     Statement& with_summary(const char* form);
+    // These mark it as a mistake, and set the gist: to finished text, or from such a template.
+    Statement& as_mistake(std::string its_gist);
+    Statement& as_mistake_from(const char* form);
 
     // Returns the event `seq`. REQUIRES: it is the first cited fact.
     const CitedEvent& subject() const { return std::get<CitedEvent>(facts.front()); }
@@ -71,10 +75,11 @@ struct Statement {
     std::vector<raft::EntryId> entries;  // that it is about
     std::vector<Remark> remarks;
     std::string check;  // that it reports as violated; empty: none
-    std::string gist;   // one sentence that sums up a mistake; empty if it tells of none
-    // A sentence about what a correct server does instead. A statement about a stall or a panic
-    // blames nobody without one, and is only the place to start.
-    std::string rule;
+    // It shows that a server has erred. Otherwise, a statement about a stall or a panic is only the
+    // place to start. For a violation, the check decides instead.
+    bool is_mistake = false;
+    std::string gist;  // one sentence that sums up the mistake, the violation, or that place
+    std::string rule;  // a sentence about what a correct server does instead
 };
 
 // Describes a message: "an append of entry 3 (after entry 2 of term 1, commit index 2)".

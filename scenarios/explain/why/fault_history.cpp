@@ -35,10 +35,6 @@ std::string_view FaultHistory::verb_of(const EventSpan& fault) const {
     return sim::row_of(event(fault.first)).verb;
 }
 
-bool FaultHistory::is_on_links(const EventSpan& fault, const Record& sent) const {
-    return explain::is_on_links(trace_.details_of(fault.first), sent);
-}
-
 bool FaultHistory::is_on_machine(const EventSpan& fault, NodeId server) const {
     return trace_.details_of(fault.first).nodes(sim::DetailKey::nodes).contains(server);
 }
@@ -68,7 +64,7 @@ Hindrance FaultHistory::hindrance_of_lost(const Record& sent, const Record& drop
         const bool is_cut = verb == "partition" || verb == "cut";
         const bool is_rule = verb == "drop" || verb == "damage";
         const bool fits_cause = cause == sim::DropCause::cut ? is_cut : is_rule;
-        if (!fits_cause || !is_on_links(fault, sent)) continue;
+        if (!fits_cause || !is_on_links(trace_.details_of(fault.first), sent)) continue;
         if (fault.contains(drop.seq)) return {Hindrance::Fate::dropped, fault.first};
         // A damaged message is lost when it arrives, and one on a stream when that fails.
         earlier_fault = fault.first;
@@ -83,7 +79,8 @@ bool FaultHistory::has_delayed(const EventSpan& fault, const Record& sent, Seq a
     const bool adds_time = verb == "slow" || verb == "delay";
     // A stream sends again what a cut link has lost.
     const bool holds_back = verb == "hold" || verb == "partition" || verb == "cut";
-    if ((!adds_time && !holds_back) || !is_on_links(fault, sent)) return false;
+    if ((!adds_time && !holds_back) || !is_on_links(trace_.details_of(fault.first), sent))
+        return false;
     if (arrival == 0) return true;
     if (holds_back) return arrival > fault.last;
     const auto added_us = trace_.details_of(fault.first).find(sim::DetailKey::by_us).value_or(0);
@@ -130,8 +127,8 @@ std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) 
             span.contains(fault.first) || (has_ended && span.contains(fault.last));
         // A clock that has jumped runs as before, until it jumps back. Damage happens at one
         // instant.
-        const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots") ||
-                                row.words.starts_with("loses");
+        const auto& what = std::get<MachineFault>(row.what);
+        const bool is_instant = std::holds_alternative<ClockStep>(what) || is_damage(what);
         if (begins_or_ends_in_span || !is_instant) hits.push_back(fault.first);
     }
     return hits;

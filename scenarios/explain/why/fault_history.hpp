@@ -88,7 +88,6 @@ class FaultHistory {
     // Returns the step of the scenario that has made a fault or a request, or 0.
     sim::Seq step_behind(sim::Seq seq) const;
     std::string_view verb_of(const EventSpan& fault) const;
-    bool is_on_links(const EventSpan& fault, const sim::Record& sent) const;
     bool is_on_machine(const EventSpan& fault, NodeId server) const;
     Hindrance hindrance_of_lost(const sim::Record& sent, const sim::Record& drop) const;
     bool has_delayed(const EventSpan& fault, const sim::Record& sent, sim::Seq arrival) const;

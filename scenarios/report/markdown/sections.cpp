@@ -71,7 +71,7 @@ std::size_t word_count(std::string_view text) {
 
 const explain::Sentence* sentence_of_cause(const RecordedRun& run) {
     const explain::Sentence* best = nullptr;
-    const bool is_unexplained = has_stopped_itself(run) && run.explanation.gist.empty();
+    const bool is_unexplained = has_stopped_itself(run) && !has_lead(run.explanation);
     if (is_unexplained || run.explanation.evidence.empty()) return best;
     for (const explain::Sentence& sentence : run.explanation.sentences) {
         const auto mention = std::ranges::find(sentence.events, run.explanation.cause);

@@ -122,7 +122,7 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
     for (const std::string& more :
          {failed_server(story, trace), story.unusual, unlinked_verdict(findings, story)})
         if (!more.empty()) explanation.cause += (explanation.cause.empty() ? "" : " ") + more;
-    explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
+    explanation.heading = has_lead(story) ? heading_of(story) : "the evidence";
     explanation.events = events_of(story, trace);
     // Without evidence, the story's cause is only its last event, and the log there is unrelated.
     if (!explanation.events.empty()) explanation.log = log_at_cause(story);
