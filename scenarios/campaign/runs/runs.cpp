@@ -325,7 +325,7 @@ workers::WorkerTask Runs::task() const {
 }
 
 RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const {
-    RunRecord record = record_of(run, answer);
+    RunRecord record = campaign::record_of(run, answer);
     record.is_of_search = true;
     RunResult& result = record.result;
     // Drop the times of findings, because the log doesn't store them. A resumed or merged search

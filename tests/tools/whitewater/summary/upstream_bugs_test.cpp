@@ -118,7 +118,7 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
 
     campaign::WorkerVariants::Setup no_base;
     ProgressLine line;
-    campaign::WorkerVariants variants(campaign::no_base, line);
+    campaign::WorkerVariants variants(no_base, line);
     const auto unsaved = [](const scenarios::FailedRun&) {
         return scenarios::FailureFolder("never-saved");
     };
