@@ -6,11 +6,11 @@
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/search.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/rafts/build/coverage.hpp"
 #include "scenarios/rafts/guest.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -29,12 +29,12 @@ workers::WorkerTask with_coverage(const Runs& runs, const std::string& counters)
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
     if (!counts_statements(runs.options())) return runs.task();
-    return saving_coverage(runs.task(), runs.options().guest, counters);
+    return saving_coverage(runs.task(), runs.options().guest, counters, tools::console());
 }
 
 void add_coverage(const rafts::Guest& guest, const CampaignFolder& folder, Digest& digest) {
-    const Result<std::string> text =
-        rafts::report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
+    const Result<std::string> text = rafts::report_coverage(
+        *guest.built(), folder.counters_folder(), folder.coverage_file(), tools::console());
     if (!text) return tools::print_unwritten("--coverage: " + text.errors().front().message);
     for (const std::string_view line : lines_of(*text)) digest.notes.emplace_back(line);
 }
@@ -50,38 +50,40 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     // With fixed names, `merge` can find the folder of each failure.
     const SaveOptions saving{.has_fixed_folder_names = true,
                              .is_resumed = folder.has_plan(),
-                             .shrinks = options.shrinks};
-    Pipeline pipeline(plan, source, {saving, PageFile(folder.page_file()), options});
+                             .shrinks = options.shrinks,
+                             .announces_shrinking = options.digest.verbose};
+    Pipeline pipeline(plan, source, {saving, PageFile(folder.page_file()), options.simulation});
     Summary& summary = pipeline.summary();
     summary.expect_bugs(bugs_of_unchanged_release(plan));
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
-        return host::report_errors(errors);
+        return tools::report_errors(errors);
 
     ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::each_id);
     const workers::WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task)) return *code;
     const std::string resume_command =
-        "whitewater explore --resume " + shell_word(folder.path()) + options.raft_option;
+        "whitewater explore --resume " + shell_word(folder.path()) + options.simulation.raft_option;
     if (pipeline.store().unshrunk() > 0 && search.is_complete())
         tools::print_err(
             "{} before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
-            options.is_interrupted() ? "interrupted" : "time ran out", pipeline.store().unshrunk(),
-            resume_command);
+            options.simulation.is_interrupted() ? "interrupted" : "time ran out",
+            pipeline.store().unshrunk(), resume_command);
     if (!search.is_complete())
-        summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
-                               "continue with --resume");
+        summary.note_early_end(
+            options.simulation.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
+            "continue with --resume");
 
     // An incomplete search shrinks no further examples, because --resume groups its runs again.
     const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
     Digest digest = pipeline.summarize(has_time);
     if (!search.is_complete()) digest.next = next_step("resume the search", resume_command);
-    if (options.has_coverage && counts_statements(options))
-        add_coverage(*options.guest, folder, digest);
+    if (options.has_coverage && counts_statements(options.simulation))
+        add_coverage(*options.simulation.guest, folder, digest);
     if (options.has_coverage) digest.notes.push_back(search.situations().text());
-    host::write_file(folder.report_file(), tools::to_text(digest, Length::complete));
+    tools::write_output(folder.report_file(), tools::to_text(digest, Length::complete));
     folder.write_times(summary.times());
-    return pipeline.finish(digest, options);
+    return pipeline.finish(digest, options.digest);
 }
 
 }  // namespace whitewater::campaign

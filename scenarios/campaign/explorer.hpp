@@ -7,7 +7,9 @@
 
 namespace whitewater::campaign {
 
-struct ExploreOptions : SimulationOptions {
+struct ExploreOptions {
+    SimulationOptions simulation{};
+    tools::DigestOptions digest{};
     bool shrinks = true;
     bool has_coverage = false;  // --coverage: count the situations, and a library's statements
 };

@@ -2,7 +2,7 @@
 #include "scenarios/campaign/search.hpp"
 
 #include "scenarios/campaign/runs/engine.hpp"
-#include "scenarios/host/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -29,7 +29,7 @@ std::optional<int> ResumableSearch::run(const workers::WorkerTask& task, Observe
     observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
-    if (!earlier) return host::report_errors(earlier.errors());
+    if (!earlier) return tools::report_errors(earlier.errors());
     folder_.begin(plan_);
     at_start_ = progress_ = *earlier;
     pipeline_.save_and_announce(nullptr);

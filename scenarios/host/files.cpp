@@ -12,8 +12,6 @@
 #include <memory>
 
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/verdict/findings/verdict.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::host {
 
@@ -43,24 +41,18 @@ Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
     return bytes;
 }
 
-bool write_file(const std::string& name, std::string_view contents) {
+Result<void> write_file(const std::string& name, std::string_view contents) {
     FileWriter file(name);
     file.write(contents);
     const std::string problem = file.commit();
-    if (!problem.empty()) tools::print_unwritten(problem);
-    return problem.empty();
+    if (problem.empty()) return {};
+    return about(name, problem);
 }
 
-void print_diagnostic(const Diagnostic& diagnostic) {
-    const std::string text = to_text(diagnostic);
-    const std::size_t end = text.find('\n') + 1;
-    tools::print_err_wrapped(text.substr(0, end));
-    tools::print_err_lines(text.substr(end));  // carets must stay below what they point at
-}
-
-int report_errors(const std::vector<Diagnostic>& diagnostics) {
-    for (const Diagnostic& diagnostic : diagnostics) print_diagnostic(diagnostic);
-    return scenarios::exit_code(scenarios::Verdict::usage);
+bool write_or_notify(const std::string& name, std::string_view contents, Notifier& notifier) {
+    const Result<void> written = write_file(name, contents);
+    if (!written) notifier.on_lost_file(written.errors().front().message);
+    return written.has_value();
 }
 
 }  // namespace whitewater::host

@@ -1,4 +1,4 @@
-// Reads and writes whole files, and reports errors.
+// Reads and writes whole files.
 #pragma once
 
 #include <cstdint>
@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "scenarios/host/notifier.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
 
@@ -26,13 +27,10 @@ std::uint64_t known_size_of(const std::string& name);
 Result<void> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
                          Bytes& bytes);
 
-// Replaces a whole file. If that fails, the old file stays, standard error says why, the exit code
-// will not be 0, and the result is false.
-bool write_file(const std::string& name, std::string_view contents);
-
-// Prints a mistake or a warning to stderr, with the source line that it is about.
-void print_diagnostic(const Diagnostic& diagnostic);
-// Prints the errors to stderr and returns the exit code for bad input (2).
-int report_errors(const std::vector<Diagnostic>& diagnostics);
+// Replaces a whole file. If that fails, the old file stays.
+Result<void> write_file(const std::string& name, std::string_view contents);
+// Does the same for work that goes on without the file. Returns false if it is lost, and then tells
+// the notifier.
+bool write_or_notify(const std::string& name, std::string_view contents, Notifier& notifier);
 
 }  // namespace whitewater::host

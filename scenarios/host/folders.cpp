@@ -10,7 +10,6 @@
 #include <system_error>
 
 #include "scenarios/host/files.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::host {
 
@@ -77,8 +76,8 @@ Result<std::vector<std::string>> entries_of(const std::string& folder) {
 
 // Returns the sorted files with this extension in the folder and below it. It says what it skips,
 // and fails at a folder that it can't read, so that no file is left out unnoticed.
-Result<std::vector<std::string>> files_below(const std::string& folder,
-                                             std::string_view extension) {
+Result<std::vector<std::string>> files_below(const std::string& folder, std::string_view extension,
+                                             Notifier& notifier) {
     const Result<std::vector<std::string>> entries = entries_of(folder);
     if (!entries) return entries.errors();
     std::vector<std::string> files;
@@ -87,12 +86,13 @@ Result<std::vector<std::string>> files_below(const std::string& folder,
         const bool is_folder = fs::is_directory(path, ignored);
         if (!is_folder && fs::path(path).extension() != extension) continue;
         if (is_system_junk(path))
-            tools::print_err("skipped {}: the system or an editor made it\n", path);
+            notifier.note("skipped {}: the system or an editor made it", path);
         else if (!is_folder)
             files.push_back(path);
         else if (fs::is_symlink(path, ignored))  // it may lead in a circle
-            tools::print_err("skipped {}: it is a link to a folder; name it to read it\n", path);
-        else if (const Result<std::vector<std::string>> below = files_below(path, extension))
+            notifier.note("skipped {}: it is a link to a folder; name it to read it", path);
+        else if (const Result<std::vector<std::string>> below =
+                     files_below(path, extension, notifier))
             files.append_range(*below);
         else
             return below.errors();

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
@@ -29,7 +30,8 @@ Result<std::vector<std::string>> entries_of(const std::string& folder);
 // Returns the sorted paths of the files in `folder` and below that have this extension. Skips what
 // is_system_junk() names, with a note if that is a folder or has the extension. Fails if any other
 // folder can't be read, because files would be missing.
-Result<std::vector<std::string>> files_below(const std::string& folder, std::string_view extension);
+Result<std::vector<std::string>> files_below(const std::string& folder, std::string_view extension,
+                                             Notifier& notifier);
 
 // Returns the files in the folder and below it, each only once, and without what is_system_junk()
 // names. They are sorted, with 9 before 10. Jepsen saves one history as history.edn, history.txt,

@@ -30,8 +30,8 @@ fs::path library_folder() {
 }
 
 // Returns the sorted names of all scenarios in the library: "election/a_leader_emerges".
-Result<Words> names_in(const fs::path& library) {
-    Result<Words> names = files_below(library, extension);
+Result<Words> names_in(const fs::path& library, Notifier& notifier) {
+    Result<Words> names = files_below(library, extension, notifier);
     if (!names) return names;
     for (std::string& name : *names)
         name = fs::path(name).lexically_relative(library).replace_extension().generic_string();
@@ -68,14 +68,15 @@ bool is_standard(std::string_view name) {
 }
 
 // Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
-std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files) {
+std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files,
+                             Notifier& notifier) {
     // Two folders are no part of @all, which projects run. The scenarios of @upstream fail on
     // purpose, and the recipes are too plain to allow for every design of Raft.
     const std::string top(word.substr(1, word.find('/') - 1));
     const bool is_apart = top == upstream_folder || top == "recipes";
     const fs::path library =
         is_apart ? installed_folder(top.c_str()).parent_path() : library_folder();
-    const Result<Words> found = names_in(is_apart ? library / top : library);
+    const Result<Words> found = names_in(is_apart ? library / top : library, notifier);
     Words names = found ? *found : Words();
     for (std::string& name : names)
         if (is_apart) name = fmt::format("{}/{}", top, name);
@@ -96,12 +97,13 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
 }
 
 // Does the same for a path.
-std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files) {
+std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files,
+                          Notifier& notifier) {
     std::error_code none;
     if (std::vector<ScenarioFile> unused; !fs::exists(path, none)) {
         const std::string file = path + std::string(extension);
         const bool is_file = fs::exists(file, none);
-        if (is_file || add_from_library("@" + path, unused).empty())
+        if (is_file || add_from_library("@" + path, unused, notifier).empty())
             return fmt::format("there is no such file; did you mean '{}'?",
                                is_file ? file : "@" + path);
     }
@@ -109,7 +111,7 @@ std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& fi
         files.push_back({path, path});
         return "";
     }
-    const Result<Words> found = names_in(path);
+    const Result<Words> found = names_in(path, notifier);
     if (!found)
         return fmt::format("{}: {}", found.errors().front().place.file,
                            found.errors().front().message);
@@ -123,12 +125,12 @@ std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& fi
 
 }  // namespace
 
-Result<std::vector<ScenarioFile>> find_scenarios(const Words& words) {
+Result<std::vector<ScenarioFile>> find_scenarios(const Words& words, Notifier& notifier) {
     std::vector<ScenarioFile> files;
     std::vector<Diagnostic> errors;
     for (const std::string& word : words) {
-        const std::string problem =
-            word.starts_with('@') ? add_from_library(word, files) : add_from_path(word, files);
+        const std::string problem = word.starts_with('@') ? add_from_library(word, files, notifier)
+                                                          : add_from_path(word, files, notifier);
         if (!problem.empty()) errors.push_back(about(word, problem));
     }
     if (!errors.empty()) return errors;

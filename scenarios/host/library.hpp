@@ -6,17 +6,11 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::host {
-
-// A paragraph for the help of each command that takes scenarios.
-inline constexpr std::string_view about_names =
-    "FILE is a path or a built-in scenario, such as @election/a_leader_emerges. @election selects "
-    "that whole folder. @all selects everything except the short examples in @recipes and the "
-    "library bugs in @upstream. @standard also omits the scenarios for the planted bugs in "
-    "Whitewater's own Raft.\n";
 
 // @upstream/ADAPTER has a scenario for each known bug of that adapter's library.
 inline constexpr const char* upstream_folder = "upstream";
@@ -29,7 +23,7 @@ struct ScenarioFile {
 // Returns the files that the words of a command line stand for: the path of a file or a folder,
 // @FOLDER/NAME for one scenario of the library, @FOLDER for all scenarios in a folder, or @all.
 // Sorts the scenarios of a folder by name. Returns an error for each name or folder without any.
-Result<std::vector<ScenarioFile>> find_scenarios(const Words& words);
+Result<std::vector<ScenarioFile>> find_scenarios(const Words& words, Notifier& notifier);
 
 // Returns the text of the file. Of one that is too large for a scenario, reads only enough for the
 // parser to say so.

@@ -1,7 +1,6 @@
 // Reads, parses, and checks scenario files.
 #include "scenarios/host/load.hpp"
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/input.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
@@ -22,7 +21,7 @@ Result<Scenario> load_scenario(const ScenarioFile& file) {
 }
 
 Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
-                                             const Words& settings) {
+                                             const Words& settings, Notifier& notifier) {
     std::vector<Scenario> loaded;
     std::vector<Diagnostic> errors;
     std::vector<Diagnostic> warnings;
@@ -38,7 +37,7 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
         loaded.push_back(std::move(*parsed));
     }
     if (!errors.empty()) return errors;
-    for (const Diagnostic& warning : warnings) print_diagnostic(warning);
+    for (const Diagnostic& warning : warnings) notifier.on_warning(warning);
     return loaded;
 }
 

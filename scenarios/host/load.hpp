@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/host/library.hpp"
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/trace.hpp"
@@ -16,7 +17,7 @@ Result<scenarios::Scenario> load_scenario(const ScenarioFile& file);
 
 // Returns the scenarios of `files` with the `settings` of --set applied, or all their errors.
 Result<std::vector<scenarios::Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
-                                                        const Words& settings);
+                                                        const Words& settings, Notifier& notifier);
 
 // Returns the trace in a file of either format, or its errors.
 Result<sim::Trace> load_trace(const std::string& file);

@@ -52,4 +52,14 @@ class Notifier {
     }
 };
 
+// Drops everything, so it suits only work that writes no file.
+class SilentNotifier : public Notifier {
+  public:
+    void on_note(std::string_view /*text*/) override {}
+    void on_warning(const Diagnostic& /*warning*/) override {}
+    void on_build(std::string_view /*script*/) override {}
+    void on_output(std::string_view /*bytes*/) override {}
+    void on_lost_file(std::string_view /*problem*/) override {}
+};
+
 }  // namespace whitewater::host

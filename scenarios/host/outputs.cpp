@@ -49,20 +49,9 @@ bool is_one_file(const std::string& a, const std::string& b) {
     return end_of_links(a) == end_of_links(b);
 }
 
-std::vector<OutputFile> outputs_given(const tools::Parsed& parsed, const Words& options) {
-    std::vector<OutputFile> outputs;
-    for (const std::string& option : options) {
-        if (!parsed.options.contains(option)) continue;
-        const std::string name = tools::text_of(parsed, option.c_str());
-        const FileKind kind = option == "output" ? FileKind::scenario : FileKind::other;
-        outputs.push_back({"--" + option, name, kind});
-        // Standard error can hold any text, so only an earlier trace beside it shows that it is
-        // ours.
-        if (option == "trace" && has_contents(standard_error_file(name)) &&
-            !(has_contents(name) && kind_of_file(name) == FileKind::trace))
-            outputs.push_back({"--trace", standard_error_file(name), kind, NameSource::derived});
-    }
-    return outputs;
+bool has_foreign_standard_error(const std::string& trace_file) {
+    if (!has_contents(standard_error_file(trace_file))) return false;
+    return !has_contents(trace_file) || kind_of_file(trace_file) != FileKind::trace;
 }
 
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::host {
 
@@ -36,14 +36,13 @@ struct OutputFile {
     NameSource source = NameSource::given;
 };
 
-// Returns the files of those of these options that the command line has. "output" stands for the
-// scenario that `shrink` writes.
-std::vector<OutputFile> outputs_given(const tools::Parsed& parsed, const Words& options);
-
 // Returns the file in which --trace saves what the Raft wrote to standard error.
 inline std::string standard_error_file(const std::string& trace_file) {
     return trace_file + ".stderr";
 }
+// Returns true if that file exists, and no earlier --trace has written it. It can hold any text, so
+// only a trace beside it shows that it is ours.
+bool has_foreign_standard_error(const std::string& trace_file);
 
 // The meaning of the file name "-".
 enum class Dash : std::uint8_t { is_standard_output, is_refused };

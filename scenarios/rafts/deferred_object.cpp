@@ -9,6 +9,7 @@
 
 #include <cerrno>
 #include <cstddef>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <span>
@@ -19,7 +20,6 @@
 #include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/host/files.hpp"
 #include "sim/base/check.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::rafts {
 
@@ -103,7 +103,7 @@ std::string path_of_descriptor(int descriptor) {
 Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file,
                                                                  const Loader& loader) {
     const adapters::CapturedOutput answer;
-    tools::flush_output();  // or the child would have the same text in its buffer
+    std::fflush(nullptr);  // or the child would have the same text in its buffer
     const pid_t child = ::fork();
     if (child < 0) return about(file, fmt::format("cannot load it: {}", std::strerror(errno)));
     if (child == 0) answer_parent(file, loader, answer.file());  // never returns

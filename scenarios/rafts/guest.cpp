@@ -21,7 +21,6 @@
 #include "scenarios/workers/pool.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::rafts {
 
@@ -183,16 +182,16 @@ bool Guest::is_example_of_one_server() {
 }
 
 Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const BuildRequest& request,
-                                            Terms terms) {
+                                            Terms terms, host::Notifier& notifier) {
     const Result<LibraryManifest> manifest = manifest_of(name);
     if (!manifest) return manifest.errors();
     // The builder prints a compiler's errors as they come, so say first what may explain them.
     std::string caveat;
     if (is_untried(*manifest, request.version)) {
         caveat = fmt::format("{} has been tested only with {}; ", name, tried_versions(*manifest));
-        tools::print_err("{}trying {}\n", caveat, request.version);
+        notifier.note("{}trying {}", caveat, request.version);
     }
-    const Result<BuiltAdapter> built = build_adapter(*manifest, request);
+    const Result<BuiltAdapter> built = build_adapter(*manifest, request, notifier);
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built->file;
@@ -237,18 +236,18 @@ void Guest::load() {
     has_loaded_ = true;
 }
 
-void Guest::save_coverage(const std::string& folder) const {
+void Guest::save_coverage(const std::string& folder, host::Notifier& notifier) const {
     if (is_program()) return adapters::save_coverage(folder);
     const auto file = built_ ? built_->file : std::filesystem::absolute(copy_of(source_.file));
     void* object = dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =
         reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));
     if (const int error = save == nullptr ? 0 : save(folder.c_str()))
-        tools::print_err("cannot save the coverage: {}\n", std::strerror(error));
+        notifier.note("cannot save the coverage: {}", std::strerror(error));
 }
 
-std::vector<scenarios::Exemption> Guest::keep_runnable(
-    std::vector<scenarios::Scenario>& all) const {
+std::vector<scenarios::Exemption> Guest::keep_runnable(std::vector<scenarios::Scenario>& all,
+                                                       host::Notifier& notifier) const {
     std::vector<scenarios::Exemption> left_out;
     std::set<std::string> changes;
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
@@ -270,7 +269,7 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         changes.merge(raft_.fit(fitted));
         return false;
     });
-    for (const std::string& change : changes) tools::print_err("{}\n", change);
+    for (const std::string& change : changes) notifier.note("{}", change);
     return left_out;
 }
 

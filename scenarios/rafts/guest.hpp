@@ -9,6 +9,7 @@
 
 #include "scenarios/adapters/shared_object.hpp"
 #include "scenarios/adapters/transport/file_watch.hpp"
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/rafts/build/builder.hpp"
@@ -59,7 +60,8 @@ class Guest {
     // Builds the adapter of a library if necessary, and opens or starts it. `name` is as for
     // --raft.
     static Result<std::shared_ptr<Guest>> build(const std::string& name,
-                                                const BuildRequest& request, Terms terms);
+                                                const BuildRequest& request, Terms terms,
+                                                host::Notifier& notifier);
 
     // Returns this guest with an older version beside it, on which a scenario with upgrades begins.
     // `name` is as for --upgrade-from. REQUIRES: `old_version` was opened after
@@ -89,7 +91,7 @@ class Guest {
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
     // Lets the adapter of this process save its counters in the folder.
-    void save_coverage(const std::string& folder) const;
+    void save_coverage(const std::string& folder, host::Notifier& notifier) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
@@ -100,8 +102,9 @@ class Guest {
     DeferredObject* deferred_object() const { return deferred_.get(); }
 
     // Removes the scenarios that this Raft can't run, and returns an exemption for each. Removes
-    // the planted bugs of the others, and prints what changes for them.
-    std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
+    // the planted bugs of the others, and notes what changes for them.
+    std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all,
+                                                    host::Notifier& notifier) const;
 
   private:
     struct Adapter;

@@ -9,7 +9,6 @@
 
 #include "scenarios/host/files.hpp"
 #include "scenarios/triage/project/project.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -73,17 +72,17 @@ bool has_same_name(const std::string& title, const std::string& other) {
     return name_in(title) == name_in(other);
 }
 
-void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
+void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft,
+                        host::Notifier& notifier) {
     std::string original_raft = scenarios::found_with(scenario.source.lines);
     // Older folders name their Raft only in verdict.json, and not in a comment of the scenario.
     if (original_raft.empty()) original_raft = verdict_beside(scenario.source.file).raft;
     if (original_raft.empty() || has_same_name(original_raft, raft)) return;
-    tools::print_err("{}: warning: this was found with {}, but now runs with {}\n",
-                     scenario.source.file, original_raft,
-                     raft.empty()
-                         ? "Whitewater's own Raft; name the failure's folder instead, or add "
-                           "--raft or --raft-command"
-                         : raft);
+    notifier.note("{}: warning: this was found with {}, but now runs with {}", scenario.source.file,
+                  original_raft,
+                  raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "
+                                 "--raft or --raft-command"
+                               : raft);
 }
 
 std::vector<Diagnostic> read_json_file(const std::string& name,

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/campaign/options/simulation_options.hpp"
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/verdict_file.hpp"
@@ -37,9 +37,10 @@ Result<std::string> directory_of(const SavedVerdict& saved, const std::string& f
 // Returns true if two titles, such as "libmine 1.4.0, 5f0c21ab", differ at most in their versions.
 bool has_same_name(const std::string& title, const std::string& other);
 
-// Prints a warning if the scenario was found with another Raft than `raft`, which is a title, or
+// Warns if the scenario was found with another Raft than `raft`, which is a title, or
 // empty for ours. Versions may differ.
-void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft);
+void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft,
+                        host::Notifier& notifier);
 
 // Reads the JSON that Whitewater wrote earlier. It may have been damaged or edited since.
 

@@ -1,11 +1,8 @@
 // Parses the seeds for a run.
 #pragma once
 
-#include <boost/program_options.hpp>
 #include <cstdint>
-#include <optional>
 #include <string>
-#include <vector>
 
 #include "scenarios/language/scenario.hpp"
 #include "sim/base/result.hpp"
@@ -18,11 +15,6 @@ struct Seeds {
     std::uint64_t last = 1;
     friend bool operator==(const Seeds&, const Seeds&) = default;
 };
-
-// Add --seed and --seeds, and return what was given. Both at once are a mistake.
-void add_seed_options(boost::program_options::options_description& options);
-std::optional<Seeds> seeds_given(const boost::program_options::variables_map& given,
-                                 std::vector<Diagnostic>& errors);
 
 // Returns the seed of the scenario, or those of its `must violate`.
 Seeds own_seeds(const scenarios::Scenario& scenario);

@@ -1,4 +1,4 @@
-// The options of every command that runs scenarios: how to run them, and the Raft to test.
+// The options of a campaign: how to run its scenarios, and the Raft to test.
 #pragma once
 
 #include <cstdint>
@@ -17,44 +17,31 @@
 #include "scenarios/run/run.hpp"
 #include "scenarios/triage/project/project.hpp"
 #include "scenarios/workers/pool.hpp"
-#include "tools/whitewater/summary/digest_output.hpp"
-#include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::campaign {
 
-// The options that can change a run or its verdict, apart from the Raft. Results are saved with
-// them.
-struct VerdictOptions : scenarios::SavedOptions {
-    std::vector<std::string> setup;  // the values of --set, except `inert=FAULT`
-    std::set<scenarios::FaultKind> inert;
+struct SimulationOptions {
+    // These can change a run or its verdict, so results are saved with them.
+    scenarios::SavedOptions saved;
+    std::set<std::string> undeclared;  // the IDs in `saved` that only with_known_ids() has added
 
-    // Adds values of --set. Returns an error if one of them names an unknown fault.
-    std::optional<Diagnostic> add_settings(const std::vector<std::string>& more);
-    friend bool operator==(const VerdictOptions&, const VerdictOptions&) = default;
-};
-
-using scenarios::raft_option_in;
-
-struct SimulationOptions : VerdictOptions, tools::DigestOptions {
-    std::shared_ptr<rafts::Guest> guest;  // the Raft to test; null: ours
-    std::shared_ptr<rafts::Guest> base;   // the version to compare `guest` with; may be null
-    std::shared_ptr<workers::PersistentWorkers>
-        persistent_workers;                      // null unless the guest is a program
+    // The Raft, and what it leaves untested.
+    std::shared_ptr<rafts::Guest> guest;         // null: ours
+    std::shared_ptr<rafts::Guest> base;          // the version to compare `guest` with; may be null
     rafts::Guest::Terms terms;                   // --beyond-needs and --saves-first
-    unsigned jobs = 1;                           // the number of runs at the same time
-    std::function<bool()> is_interrupted;        // called a few times per second
-    bool twice = false;                          // run each seed twice and compare the runs
-    std::vector<scenarios::Exemption> left_out;  // the scenarios that the Raft can't run
-    std::string upgrade_from;                    // names the old version, which choose_raft() opens
+    std::vector<scenarios::Exemption> left_out;  // the scenarios that it can't run
     std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
-    std::string failure_saved_by;  // the version of Whitewater, if the command repeats a failure
-    std::set<std::string> undeclared;  // the IDs in `known` that only with_known_ids() has added
 
-    // raft_choice.hpp fills these in.
-    std::shared_ptr<const scenarios::Project> project;  // null unless it supplies the Raft
-    bool has_opened_raft = false;
-    // The options with which any printed command selects this Raft, each after a space.
-    std::string raft_option;
+    // How the runs are executed.
+    unsigned jobs = 1;                     // the number of runs at the same time
+    bool twice = false;                    // run each seed twice and compare the runs
+    std::function<bool()> is_interrupted;  // called a few times per second
+    // Null unless the guest is a program.
+    std::shared_ptr<workers::PersistentWorkers> persistent_workers;
+
+    // How plans and printed commands name the Raft.
+    std::string raft_option;       // the options that select it, each after a space
+    bool ignores_project = false;  // there is a project, but the runs lack its options
     // Continues raft() in a plan, because the hash of a command misses what it imports.
     std::string sources_of_program;
 
@@ -66,27 +53,19 @@ struct SimulationOptions : VerdictOptions, tools::DigestOptions {
 // those that the user hasn't declared.
 SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::string>& ids);
 
-void add_simulation_options(boost::program_options::options_description& options);
+// Returns the settings that override a line of a scenario's setup. Those are all except
+// `inert=FAULT`, which turns off a kind of fault.
+Words setup_overrides(const scenarios::SavedOptions& options);
+// Returns the options without those settings.
+scenarios::SavedOptions without_setup_overrides(scenarios::SavedOptions options);
+// Returns an error if one of these settings turns off a fault that doesn't exist.
+Result<void> check_inert_faults(const Words& settings);
 
-// Returns the values of --known.
-std::set<std::string> known_option_values(const tools::Parsed& parsed);
-// Reads the command line into `options`, except for the Raft to test. Returns the mistakes.
-std::vector<Diagnostic> read_simulation_options(const tools::Parsed& parsed,
-                                                SimulationOptions& options);
-
-// Returns true if the command line names a Raft to test.
-bool names_raft(const tools::Parsed& parsed);
-
-// Returns how the command line wants a library to be built.
-rafts::BuildRequest build_request_of(const tools::Parsed& parsed);
-// Returns an error if the command line has --raft-version or --raft-source. Call it if
-// the Raft is no library that Whitewater builds.
-std::optional<Diagnostic> option_without_library(const tools::Parsed& parsed);
-
-// Checks the Raft's options, and leaves out the scenarios that it can't run. Returns the exit code
-// if that fails.
-std::optional<int> fit_to_raft(SimulationOptions& options,
-                               std::vector<scenarios::Scenario>& scenarios);
+// Checks that the Raft has the options which the scenarios set, and moves the scenarios that it
+// can't run to `options.left_out`. `saved_by` is the version of Whitewater that has saved the
+// failure which they repeat, if any.
+Result<void> fit_to_raft(SimulationOptions& options, std::vector<scenarios::Scenario>& scenarios,
+                         const std::string& saved_by, host::Notifier& notifier);
 
 // Returns the project of the working directory, or an error that suggests `whitewater init`.
 Result<scenarios::Project> project_here();
@@ -100,16 +79,5 @@ Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft);
 
 // Returns the options that the simulator needs for each run.
 scenarios::RunOptions run_options(const SimulationOptions& options);
-
-// The options of `whitewater run`.
-struct RunCommandOptions : SimulationOptions {
-    std::vector<scenarios::Scenario> scenarios;
-    std::optional<Seeds> seeds;  // nullopt: the seeds of the scenario
-    std::string trace_file;
-    std::string html_file;   // the replay page
-    std::string out_folder;  // for the folders of failures; empty: there are none
-    bool explain = false;    // explain failures step by step
-    bool quiet = false;
-};
 
 }  // namespace whitewater::campaign

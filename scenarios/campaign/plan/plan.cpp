@@ -94,8 +94,8 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     const scenarios::GuestRaft* raft = options.guest ? &options.guest->raft() : nullptr;
     if (raft != nullptr && raft->mixed() != nullptr) raft = raft->mixed();
     plan.declared = features_declared_by(raft);
-    plan.options.known.insert_range(options.known);
-    plan.options.fail_on = options.fail_on;
+    plan.options.known.insert_range(options.saved.known);
+    plan.options.fail_on = options.saved.fail_on;
     plan.left_out = options.left_out;
     plan.upgrade_notes = options.upgrade_notes;
     plan.raft_option = options.raft_option;
@@ -103,7 +103,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
         plan.raft_source = options.raft_option.empty() ? "" : "--no-project";
         return plan;
     }
-    plan.ignores_project = options.project == nullptr && scenarios::find_project();
+    plan.ignores_project = options.ignores_project;
     plan.raft = options.raft() + options.sources_of_program;
     plan.raft_title = options.guest->title();
     plan.raft_name = options.guest->raft().adapter().name();

@@ -54,7 +54,7 @@ struct Plan {
     bool asks_for_snapshots = false;             // one of those does; only `run` needs this
     std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
     std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
-    VerdictOptions options;
+    scenarios::SavedOptions options;
     bool is_swarm = false;
     bool has_planned_failure = false;  // it is the first run of the first shard
     std::optional<Seeds> seeds;        // nullopt: from 1 on

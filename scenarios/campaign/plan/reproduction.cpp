@@ -15,11 +15,12 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
                                   : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
     return fmt::format("whitewater {} {}{}{}{}",
                        file == random_scenario_name ? "replay" : "run " + shell_word(file), range,
-                       option_words(options), options.twice ? " --twice" : "", options.raft_option);
+                       option_words(options.saved), options.twice ? " --twice" : "",
+                       options.raft_option);
 }
 
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
-    return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
+    return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options.saved),
                        options.raft_option);
 }
 

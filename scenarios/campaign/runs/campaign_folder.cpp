@@ -13,7 +13,6 @@
 #include "scenarios/campaign/runs/records.hpp"
 #include "scenarios/host/file_calls.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -79,7 +78,7 @@ std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
         plan.left_out = saved.left_out;
         plan.is_swarm = saved.is_swarm;
     }
-    if (plan.options == VerdictOptions()) plan.options = saved.options;
+    if (plan.options == scenarios::SavedOptions()) plan.options = saved.options;
     if (plan.shard == Shard()) plan.shard = saved.shard;
     if (!plan.seeds) plan.seeds = saved.seeds;
     if (!plan.lasting) plan.lasting = saved.lasting;
@@ -96,7 +95,7 @@ std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& time
 }
 
 void CampaignFolder::write_times(const std::vector<Duration>& times) const {
-    host::write_file(file(times_name), to_json(times));
+    tools::write_output(file(times_name), to_json(times));
 }
 
 Result<ShardProgress> CampaignFolder::read_results(
@@ -135,12 +134,12 @@ std::vector<Diagnostic> CampaignFolder::foreign_file_errors() const {
 // Workers don't inherit this kind of lock, so it ends with the main process.
 std::optional<int> CampaignFolder::lock() {
     if (const auto errors = foreign_file_errors(); !errors.empty())
-        return host::report_errors(errors);
+        return tools::report_errors(errors);
     const bool was_used = has(".lock");
     std::error_code problem;
     fs::create_directories(path_, problem);
     if (problem == std::errc::not_a_directory || problem == std::errc::invalid_argument)
-        return host::report_errors(
+        return tools::report_errors(
             {about(path_, "cannot create this folder: " + problem.message())});
     if (!problem) lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
     if (lock_ < 0) {
@@ -150,7 +149,7 @@ std::optional<int> CampaignFolder::lock() {
     }
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
-        return host::report_errors({about(path_, "another search is running in this folder")});
+        return tools::report_errors({about(path_, "another search is running in this folder")});
     if (was_used) host::remove_abandoned_files(path_);
     return std::nullopt;
 }
@@ -161,7 +160,7 @@ void CampaignFolder::forget(const char* name) const {
 }
 
 void CampaignFolder::begin(const Plan& plan) {
-    if (!host::write_file(file(plan_name_), to_json(plan))) return;
+    if (!tools::write_output(file(plan_name_), to_json(plan))) return;
     log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (log_ < 0 || ::ftruncate(log_, static_cast<off_t>(log_size_)) != 0) abandon_log();
 }

@@ -22,10 +22,9 @@ T value_or_throw(const Result<T>& result) {
     return result.value();
 }
 
-VerdictOptions verdict_options_in(const Json& json) {
-    VerdictOptions options{scenarios::saved_options_in(json), {}, {}};
-    if (const auto error = options.add_settings(std::exchange(options.settings, {})))
-        throw std::invalid_argument(error->message);
+scenarios::SavedOptions checked_options_in(const Json& json) {
+    scenarios::SavedOptions options = scenarios::saved_options_in(json);
+    value_or_throw(check_inert_faults(options.settings));
     return options;
 }
 
@@ -221,7 +220,7 @@ Result<Plan> plan_in_file(const std::string& name) {
             scenarios::lab_part_numbered(json.value("lab_parts", implied_parts));
         plan.declared.has_failing_lab_part = json.value("lab_part_fails", false);
         plan.left_out = exemptions_in(json, "not_applicable");
-        plan.options = verdict_options_in(json.at("options"));
+        plan.options = checked_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
         json.at("planned_failure").get_to(plan.has_planned_failure);
         if (json.contains("seeds")) plan.seeds = value_or_throw(parse_seeds("", json["seeds"]));

@@ -130,7 +130,8 @@ Result<Swarm> swarm_of(const ScenarioText& file, const Plan& plan,
     if (!base) return base.errors();
     Swarm swarm;
     swarm.base = std::move(*base);
-    std::vector<Diagnostic> errors = override_setup(swarm.base, options.setup, &swarm.fixed);
+    std::vector<Diagnostic> errors =
+        override_setup(swarm.base, setup_overrides(options.saved), &swarm.fixed);
     if (errors.empty()) errors = missing_features(swarm.base);
     if (!errors.empty()) return errors;
     for (const scenarios::SetupLine& line : swarm.base.source.setup)
@@ -217,12 +218,12 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
 // the folder before its first run, so that it can also save them when it panics.
 workers::WorkerTask saving_coverage(const workers::WorkerTask& task,
                                     const std::shared_ptr<rafts::Guest>& guest,
-                                    const std::string& counters) {
-    return [task, guest, counters](const workers::Assignment& assignment) {
+                                    const std::string& counters, host::Notifier& notifier) {
+    return [task, guest, counters, &notifier](const workers::Assignment& assignment) {
         if (guest->is_program() && activity().program == Activity::Program::none)
-            guest->save_coverage(counters);
+            guest->save_coverage(counters, notifier);
         Bytes answer = task(assignment);
-        guest->save_coverage(counters);
+        guest->save_coverage(counters, notifier);
         return answer;
     };
 }

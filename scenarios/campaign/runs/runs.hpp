@@ -51,7 +51,7 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 // Returns a task that also lets the guest save its coverage in the folder `counters`.
 workers::WorkerTask saving_coverage(const workers::WorkerTask& task,
                                     const std::shared_ptr<rafts::Guest>& guest,
-                                    const std::string& counters);
+                                    const std::string& counters, host::Notifier& notifier);
 
 class Runs {
   public:

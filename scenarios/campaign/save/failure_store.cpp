@@ -17,6 +17,7 @@
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
 #include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::campaign {
 
@@ -189,7 +190,7 @@ void FailureStore::shrink_most_severe() {
     print_shrunk();
     line_.clear();
     const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
-    if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
+    if (!was_just_announced && options_.announces_shrinking && options_.has_causes)
         tools::print_err("shrinking {}\n", id);
     shrink(failed);
 }
@@ -228,7 +229,7 @@ void FailureStore::print_shrunk() {
     entry.resembles = similar_upstream_bugs(campaign_.summary.plan().raft_name, entry);
     line_.clear();
     tools::print_err_wrapped("\n" +
-                             tools::paragraph_of(entry, host::terminal_width(STDERR_FILENO)));
+                             tools::paragraph_of(entry, tools::terminal_width(STDERR_FILENO)));
     last_announced_id_.clear();
 }
 

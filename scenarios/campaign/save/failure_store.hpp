@@ -31,6 +31,7 @@ struct SaveOptions {
     bool is_resumed = false;  // folders may be there from an earlier process
     bool has_causes = true;   // false: group by ID only, and don't look for consequences
     bool shrinks = true;
+    bool announces_shrinking = false;
 };
 
 class FolderNames {

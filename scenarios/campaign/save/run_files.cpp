@@ -10,7 +10,6 @@
 #include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/campaign/save/fault_experiments.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
@@ -31,7 +30,7 @@ using scenarios::Scenario;
 namespace {
 
 void write(const std::string& name, std::string_view contents, const std::string& remark) {
-    if (host::write_file(name, contents)) tools::print_err("wrote {} ({})\n", name, remark);
+    if (tools::write_output(name, contents)) tools::print_err("wrote {} ({})\n", name, remark);
 }
 
 // Writes the Raft's standard error to TRACE.stderr, unless the trace goes to a device or a pipe.
@@ -76,7 +75,8 @@ std::string added_name(const scenarios::Finding& finding) {
 
 // Returns the lines of the short explanation.
 std::string account_of(const RunResult& result, const sim::Trace& trace,
-                       const explain::Explanation& explanation, const RunCommandOptions& options) {
+                       const explain::Explanation& explanation,
+                       const tools::RunCommandOptions& options) {
     auto opening = short_explanation(result.findings, trace, explanation);
     if (options.explain) {
         // The cause follows under its own heading.
@@ -94,7 +94,7 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
 // The result of this run is known, so its recording may outlast Ctrl-C for a moment.
 const Bytes& RunFiles::binary(scenarios::RunId run) {
     if (!kept_ || kept_->first != run)
-        keep(run, trace_of(options_.scenarios, run_options(options_),
+        keep(run, trace_of(options_.scenarios, run_options(options_.simulation),
                            {run.scenario, run.seed, host::is_grace_over}));
     return kept_->second;
 }
@@ -103,7 +103,7 @@ const std::vector<scenarios::TestedFault>& RunFiles::faults_of(
     scenarios::RunId run, const sim::Trace& trace, const explain::Explanation& explanation) {
     if (!tested_ || tested_->first != run)
         tested_ = {run, experiment_with_faults(trace, explanation, options_.scenarios[run.scenario],
-                                               run_options(options_))};
+                                               run_options(options_.simulation))};
     return tested_->second;
 }
 
@@ -207,13 +207,13 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     scenarios::FailureWords words{added_name(first), ""};
     // A finding without a gravity, such as that of a vacuous run, says nothing against the Raft, so
     // there is nothing to explain.
-    if (!options_.verbose && !gravity_of(first).empty())
+    if (!options_.digest.verbose && !gravity_of(first).empty())
         words.account = account_of(result, trace, explanation, options_);
     tools::print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
         tools::print_lines(
             tools::to_text(explanation, trace, tools::title_of_explanation(/*failed=*/true)));
-    else if (options_.verbose)
+    else if (options_.digest.verbose)
         tools::print_lines(tools::cause_lines(explanation, trace));
     if (prints_needed_faults_ && has_same_failure(trace, result)) {
         tools::flush_output();

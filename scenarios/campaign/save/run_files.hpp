@@ -10,6 +10,7 @@
 #include "scenarios/report/result/replay_report.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/options/command_options.hpp"
 
 namespace whitewater::campaign {
 
@@ -22,7 +23,7 @@ class RunFiles {
     enum class Rank : std::uint8_t { the_only_one, shows_the_bug, failed };
 
     // `options` must outlive this object.
-    explicit RunFiles(const RunCommandOptions& options) : options_(options) {}
+    explicit RunFiles(const tools::RunCommandOptions& options) : options_(options) {}
 
     // Returns the binary trace of a run of options.scenarios. It is empty if the run cannot be
     // recorded, because its first event ended the process.
@@ -44,7 +45,7 @@ class RunFiles {
     std::string unwritten_files() const;
 
     scenarios::Wording wording() const {
-        return options_.verbose ? scenarios::Wording::complete : scenarios::Wording::plain;
+        return options_.digest.verbose ? scenarios::Wording::complete : scenarios::Wording::plain;
     }
     // Prints the failure of a run of options.scenarios[scenario], and the command that repeats it.
     // With --explain, it also tells how that happened. Each finding appears once.
@@ -64,7 +65,7 @@ class RunFiles {
                                                          const sim::Trace& trace,
                                                          const explain::Explanation& explanation);
 
-    const RunCommandOptions& options_;
+    const tools::RunCommandOptions& options_;
     std::optional<std::pair<scenarios::RunId, Bytes>> kept_;
     std::optional<Rank> written_;
     std::optional<std::pair<scenarios::RunId, std::vector<scenarios::TestedFault>>> tested_;

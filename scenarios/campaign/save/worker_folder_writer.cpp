@@ -18,6 +18,7 @@
 #include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "sim/base/words.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::campaign {
@@ -65,10 +66,8 @@ std::function<void()> stage_reporter(const std::string& stage, tools::ProgressLi
 // Returns the options and the Raft to record in a folder. Of the values of --set, it keeps only
 // `inert=`, because the saved scenario already contains the others.
 scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
-    scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
-    std::erase_if(saved.settings,
-                  [](const std::string& setting) { return !setting.starts_with("inert="); });
-    scenarios::FailureOrigin origin{.options = saved, .behind = options.undeclared};
+    scenarios::FailureOrigin origin{.options = without_setup_overrides(options.saved),
+                                    .behind = options.undeclared};
     origin.raft_option = options.raft_option;
     if (options.guest == nullptr) return origin;
     origin.raft = options.raft();
@@ -121,14 +120,14 @@ void WorkerFolderWriter::announce_if_short(const FailureFolder& folder, const Sh
     shortening_ = Shortening::is_announced;
     progress_.clear();
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (host::write_file(file, text_of(best)))
+    if (tools::write_output(file, text_of(best)))
         tools::print_err("down to {}, and still polishing: {}\n", counted(steps, "step"), file);
 }
 
 bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& shrunk) {
     if (!options_.is_interrupted() && add(folder, shrunk)) return true;
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (options_.is_interrupted() && host::write_file(file, text_of(shrunk)))
+    if (options_.is_interrupted() && tools::write_output(file, text_of(shrunk)))
         tools::print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
     return false;
 }
@@ -143,7 +142,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     if (options_.guest)
         question.missing = options_.guest->raft().as_in(found).unsupported_features();
     SimulationOptions with_rule_known = options_;
-    with_rule_known.known.insert(question.word);
+    with_rule_known.saved.known.insert(question.word);
     progress_.clear();
     const bool is_brief = effort == HarmEffort::brief;
     const std::chrono::seconds time = is_brief ? time_of_a_brief_stage : time_of_a_stage;
@@ -180,7 +179,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
 
 bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
     // A report without its explanation would pass for a finished one, also with --resume.
-    return !is_cut_short_ && host::write_file(file, content);
+    return !is_cut_short_ && tools::write_output(file, content);
 }
 
 std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
@@ -226,7 +225,7 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
     const Result<Bytes> bytes = host::read_file(earlier);
     if (!bytes) tools::print_unwritten(to_text(bytes.errors().front()));
-    if (!bytes || !host::write_file(copy, as_text(*bytes))) return false;
+    if (!bytes || !tools::write_output(copy, as_text(*bytes))) return false;
     tools::print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
     return true;
 }

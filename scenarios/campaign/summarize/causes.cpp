@@ -7,10 +7,10 @@
 #include <ranges>
 #include <set>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -117,7 +117,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
 
 void save_cause(const FoundCause& found) {
     if (found.folder.is_complete())
-        host::write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
+        tools::write_output(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
 void add_other_ids(std::set<std::string> ids, ListedFailure& entry) {

@@ -11,6 +11,7 @@
 #include "scenarios/triage/bug_list.hpp"
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/verdict/judge.hpp"
+#include "tools/whitewater/summary/digest_output.hpp"
 
 namespace whitewater::campaign {
 
@@ -166,6 +167,6 @@ std::string ended_by_known_text(const scenarios::Tally& tally);
 std::string title_of_plan(const Plan& plan);
 
 // Reports that the guest can run none of the scenarios, and returns the exit code.
-int report_nothing_applicable(const SimulationOptions& options);
+int report_nothing_applicable(const SimulationOptions& options, const tools::DigestOptions& digest);
 
 }  // namespace whitewater::campaign

@@ -328,9 +328,10 @@ Digest Summary::without_printed(Digest digest) const {
     return digest;
 }
 
-int report_nothing_applicable(const SimulationOptions& options) {
+int report_nothing_applicable(const SimulationOptions& options,
+                              const tools::DigestOptions& digest) {
     const Plan plan = plan_of(options, {});
-    tools::publish(Summary(plan).digest(), options);
+    tools::publish(Summary(plan).digest(), digest);
     return Summary(plan).finish();
 }
 

@@ -34,15 +34,18 @@ bool may_be_upstream_bug(const ListedFailure& failure) {
 const std::vector<scenarios::KnownBug>& upstream_bugs_of(const std::string& raft) {
     static std::map<std::string, std::vector<scenarios::KnownBug>> lists;
     const auto [list, is_new] = lists.try_emplace(raft);
-    if (is_new)
-        if (const auto bugs = known_bugs_in(upstream_of(raft))) list->second = bugs.value();
+    if (!is_new) return list->second;
+    host::SilentNotifier silent;  // the user hasn't named this folder
+    if (const auto bugs = known_bugs_in(upstream_of(raft), silent)) list->second = bugs.value();
     return list->second;
 }
 
 }  // namespace
 
-Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios) {
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({scenarios});
+Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios,
+                                                       host::Notifier& notifier) {
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios({scenarios}, notifier);
     if (!files) return files.errors();
     std::vector<scenarios::KnownBug> bugs;
     for (const host::ScenarioFile& file : *files) {

@@ -14,7 +14,8 @@ namespace whitewater::campaign {
 
 // Returns the bugs that these scenarios describe. `scenarios` is a word such as "@upstream/etcd", a
 // file, or a folder.
-Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios);
+Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios,
+                                                       host::Notifier& notifier);
 // Returns the name in @upstream for the name that an adapter declares, such as "@upstream/etcd".
 // REQUIRES: that isn't empty.
 std::string upstream_of(const std::string& raft);

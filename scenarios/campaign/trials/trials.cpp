@@ -103,8 +103,8 @@ Trials::Trials(std::shared_ptr<rafts::Guest> version, OriginalRunLookup original
     persistent_.set_task(task_);
 }
 
-void Trials::count_statements_in(const std::string& folder) {
-    task_ = saving_coverage(task_, version_, folder);
+void Trials::count_statements_in(const std::string& folder, host::Notifier& notifier) {
+    task_ = saving_coverage(task_, version_, folder, notifier);
     persistent_.set_task(task_);
 }
 

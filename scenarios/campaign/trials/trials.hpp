@@ -32,7 +32,7 @@ class Trials final : public scenarios::RaftVersion {
            SimulationOptions options, std::function<void()> show_progress);
 
     // Lets each run save its coverage in this folder. REQUIRES: there was no run yet.
-    void count_statements_in(const std::string& folder);
+    void count_statements_in(const std::string& folder, host::Notifier& notifier);
 
     std::vector<scenarios::RunResult> run(const std::vector<scenarios::Trial>& trials) override;
     std::string lack_in(const RunId& run) const override;

@@ -23,7 +23,6 @@
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/rafts/build/build_cache.hpp"
 #include "scenarios/rafts/guest.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -124,15 +123,22 @@ struct VersionUse {
 constexpr VersionUse as_base{"--base", "the base", ", or test without one: --base none", true};
 constexpr VersionUse as_old_version{"--upgrade-from", "the old version", ""};
 
+// The older version that a user has named.
+struct NamedVersion {
+    const std::string& name;
+    VersionUse use;
+};
+
 class BaseOpener {
   public:
-    BaseOpener(const std::string& name, const Project& project, const SimulationOptions& options,
-               const VersionUse& use)
-        : name_(name),
+    BaseOpener(const NamedVersion& older, const Project& project, const SimulationOptions& options,
+               host::Notifier& notifier)
+        : name_(older.name),
           project_(project),
           changed_(options.guest),
           terms_(options.terms),
-          use_(use) {}
+          use_(older.use),
+          notifier_(notifier) {}
 
     // Opens the base. Its name may be a git revision, a folder, a shared object, or a released
     // version of the library, in this order of preference.
@@ -154,7 +160,8 @@ class BaseOpener {
         }
         if (fs::is_regular_file(name_, ignored)) return base_from(open_file(), name_);
         if (is_library_ && looks_like_version(name_))
-            return base_from(rafts::Guest::build(change_.file, {.version = name_}, terms_), name_);
+            return base_from(
+                rafts::Guest::build(change_.file, {.version = name_}, terms_, notifier_), name_);
         return mistake(why_unknown());
     }
 
@@ -213,7 +220,7 @@ class BaseOpener {
     // Opens the base at a commit. If that can't be built, an earlier release may take its place.
     Result<Base> open_revision(const std::string& commit) const {
         if (use_.is_compared) warn_of_later_commits(commit);
-        const Result<BaseFiles> files = files_of_commit(commit, folder_);
+        const Result<BaseFiles> files = files_of_commit(commit, folder_, notifier_);
         if (!files) return mistake(files.errors().front().message);
         Result<Base> base = base_from(open_in(*files), title_of_commit(name_, commit));
         if (base)
@@ -232,15 +239,14 @@ class BaseOpener {
         // "^@" means the parents, because the commit itself can't be built.
         std::vector<std::string> tags = releases_in(commit + "^@", folder_);
         if (tags.empty())
-            tools::print_err(
-                "there is no release to fall back to; 'git fetch --tags' may fetch one\n");
+            notifier_.note("there is no release to fall back to; 'git fetch --tags' may fetch one");
         tags.resize(std::min(tags.size(), most_tries));
         for (const std::string& tag : tags) {
             if (host::is_interrupted() || !FileWatch::breach().empty()) break;
-            tools::print_err("the base {} can't be built; trying the release {}\n", name_, tag);
+            notifier_.note("the base {} can't be built; trying the release {}", name_, tag);
             // The prefix keeps a branch of the same name from being taken for the tag.
             const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
-            const Result<BaseFiles> files = files_of_commit(release, folder_);
+            const Result<BaseFiles> files = files_of_commit(release, folder_, notifier_);
             if (!files) continue;
             if (const OpenedRaft raft = open_in(*files))
                 return Base{*raft, tag, title_of_commit(tag, release), name_};
@@ -292,9 +298,9 @@ class BaseOpener {
     void warn_of_later_commits(const std::string& commit) const {
         if (host::git_output(folder_, fmt::format("merge-base --is-ancestor {} HEAD", commit)))
             return;
-        tools::print_err(
+        notifier_.note(
             "note: {0} may have commits that HEAD lacks, and a bug that they fix counts as new"
-            "\n  to compare with the last commit that both have, write --base {0}...\n",
+            "\n  to compare with the last commit that both have, write --base {0}...",
             name_);
     }
 
@@ -322,12 +328,11 @@ class BaseOpener {
                     fmt::format("{} {} has none of this project's sources; name an "
                                 "earlier version of the project{}",
                                 use_.noun, name_, use_.way_out));
-            tools::print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
-                             (files.below / scenarios::project_file).string());
+            notifier_.note("{} has no {}, so it uses the one from the change", use_.noun,
+                           (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
-        const ProjectCopy copy(plan, files.below, base_project->build.text,
-                               ProjectCopy::Purpose::base);
+        const ProjectCopy copy(plan, {files.below, base_project->build.text}, notifier_);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
         if (base_project->build && !copy.is_whole())
             if (const auto done = build(files, copy); !done) return done.errors();
@@ -341,7 +346,7 @@ class BaseOpener {
                                       !(raft.checkout + raft.version).empty();
         const auto open_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
-            return open_raft_of(*base_project, terms_);
+            return open_raft_of(*base_project, terms_, notifier_);
         };
         OpenedRaft guest =
             is_built_library ? open_library(raft, files, copy.top()) : open_watched();
@@ -357,7 +362,7 @@ class BaseOpener {
     }
 
     Result<void> build(const BaseFiles& files, const ProjectCopy& copy) const {
-        tools::print_err("building {} in {}\n", use_.noun, copy.folder().string());
+        notifier_.note("building {} in {}", use_.noun, copy.folder().string());
         const std::string adapter = content_of(rafts::Guest::copy_of(change_.file));
         const auto build_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
@@ -369,7 +374,7 @@ class BaseOpener {
                                        use_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
-        if (auto done = build_project(project_); !done) return done;
+        if (auto done = build_project(project_, notifier_); !done) return done;
         // That doesn't help if they share object files, which now look up to date.
         const std::string rebuilt = content_of(rafts::Guest::copy_of(change_.file));
         if (rebuilt != adapter &&
@@ -391,7 +396,7 @@ class BaseOpener {
             return open_library({.file = change_.file, .checkout = files.folder()}, files,
                                 files.top);
         // A builder may write into its adapter's folder.
-        const ProjectCopy copy(files_of(files), files.below, "", ProjectCopy::Purpose::base);
+        const ProjectCopy copy(files_of(files), {files.below, ""}, notifier_);
         OpenedRaft guest = open_library(
             {.file = copy.folder() / adapter, .checkout = copy.folder()}, files, copy.top());
         if (guest) copy.mark_whole();
@@ -404,12 +409,12 @@ class BaseOpener {
                             const fs::path& top) const {
         const auto build_with = [&](const std::string& adapter) {
             const FileWatch::Scope watch(objection_for(files, top, adapter));
-            return rafts::Guest::build(adapter, {raft.version, raft.checkout}, terms_);
+            return rafts::Guest::build(adapter, {raft.version, raft.checkout}, terms_, notifier_);
         };
         OpenedRaft guest = build_with(raft.file);
         for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
             if (guest || adapter.empty() || adapter == raft.file) continue;
-            tools::print_err("that adapter doesn't fit {}; trying {}\n", use_.noun, adapter);
+            notifier_.note("that adapter doesn't fit {}; trying {}", use_.noun, adapter);
             guest = build_with(adapter);
         }
         return guest;
@@ -436,6 +441,7 @@ class BaseOpener {
     std::shared_ptr<rafts::Guest> changed_;
     rafts::Guest::Terms terms_;
     VersionUse use_;
+    host::Notifier& notifier_;
     const RaftSource change_ = raft_of(project_);
     const bool is_library_ = !change_.file.empty() && rafts::names_library(change_.file);
     // True if the changed Raft is a library's checkout without a `build` script. The version to
@@ -445,9 +451,9 @@ class BaseOpener {
 };
 
 // Opens an older version. If it has asked for a file of the change, that explains any other error.
-Result<Base> open_older(const std::string& name, const Project& project,
-                        const SimulationOptions& options, const VersionUse& use) {
-    const BaseOpener opener(name, project, options, use);
+Result<Base> open_older(const NamedVersion& older, const Project& project,
+                        const SimulationOptions& options, host::Notifier& notifier) {
+    const BaseOpener opener(older, project, options, notifier);
     if (raft_of(project).is_empty())
         return opener.mistake("Whitewater's own Raft has no other version; name yours with --raft");
     try {
@@ -463,8 +469,8 @@ Result<Base> open_older(const std::string& name, const Project& project,
         return opener.mistake(breach.what());
     } catch (const std::system_error& error) {
         return opener.mistake(
-            fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder", use.noun,
-                        rafts::BuildCache::folder().string(), error.what()));
+            fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder",
+                        older.use.noun, rafts::BuildCache::folder().string(), error.what()));
     }
 }
 
@@ -481,14 +487,15 @@ Project project_for_raft(const RaftSource& raft) {
 }
 
 OpenedRaft open_raft_at(const RaftSource& raft, rafts::Guest::Terms terms,
-                        const std::string& directory) {
+                        const std::string& directory, host::Notifier& notifier) {
     if (raft.file.empty()) return rafts::Guest::start(raft.command, terms, directory);
     if (!rafts::names_library(raft.file)) return rafts::Guest::open(raft.file, terms);
-    return rafts::Guest::build(raft.file, {raft.version, raft.checkout}, terms);
+    return rafts::Guest::build(raft.file, {raft.version, raft.checkout}, terms, notifier);
 }
 
-OpenedRaft open_raft_of(const Project& project, rafts::Guest::Terms terms) {
-    return open_raft_at(raft_of(project), terms, fs::proximate(project.path_of(".")));
+OpenedRaft open_raft_of(const Project& project, rafts::Guest::Terms terms,
+                        host::Notifier& notifier) {
+    return open_raft_at(raft_of(project), terms, fs::proximate(project.path_of(".")), notifier);
 }
 
 std::optional<Project> project_of(const RaftSource& raft) {
@@ -499,8 +506,8 @@ std::optional<Project> project_of(const RaftSource& raft) {
 
 // With --upgrade-from, the base is upgraded from the same version as the change.
 Result<Base> open_base(const std::string& name, const Project& project,
-                       const SimulationOptions& options) {
-    Result<Base> base = open_older(name, project, options, as_base);
+                       const SimulationOptions& options, host::Notifier& notifier) {
+    Result<Base> base = open_older({name, as_base}, project, options, notifier);
     if (!base) return base;
     const OpenedRaft upgraded = base->guest->upgraded_like(*options.guest);
     if (!upgraded) return upgraded.errors();
@@ -509,8 +516,8 @@ Result<Base> open_base(const std::string& name, const Project& project,
 }
 
 Result<Base> open_old_version(const std::string& name, const Project& project,
-                              const SimulationOptions& options) {
-    return open_older(name, project, options, as_old_version);
+                              const SimulationOptions& options, host::Notifier& notifier) {
+    return open_older({name, as_old_version}, project, options, notifier);
 }
 
 }  // namespace whitewater::campaign

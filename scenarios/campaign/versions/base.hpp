@@ -6,6 +6,7 @@
 
 #include "scenarios/campaign/options/simulation_options.hpp"
 #include "scenarios/campaign/versions/base_files.hpp"
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/triage/project/project.hpp"
 
 namespace whitewater::campaign {
@@ -38,10 +39,12 @@ std::optional<scenarios::Project> project_of(const scenarios::RaftSource& raft);
 // Opens the Raft, after building it if it is a library. A program starts in `directory`.
 Result<std::shared_ptr<rafts::Guest>> open_raft_at(const scenarios::RaftSource& raft,
                                                    rafts::Guest::Terms terms,
-                                                   const std::string& directory);
+                                                   const std::string& directory,
+                                                   host::Notifier& notifier);
 // Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<rafts::Guest>> open_raft_of(const scenarios::Project& project,
-                                                   rafts::Guest::Terms terms);
+                                                   rafts::Guest::Terms terms,
+                                                   host::Notifier& notifier);
 
 // Opens the base, the version to compare the project's Raft with, and builds it unless the cache
 // has it. `name` is a git revision, a folder, a shared object, or a released version, in this order
@@ -49,9 +52,9 @@ Result<std::shared_ptr<rafts::Guest>> open_raft_of(const scenarios::Project& pro
 // REQUIRES: `options` has the project's own Raft, which was opened after
 // Guest::keep_versions_apart().
 Result<Base> open_base(const std::string& name, const scenarios::Project& project,
-                       const SimulationOptions& options);
+                       const SimulationOptions& options, host::Notifier& notifier);
 // Does the same for --upgrade-from. That may name the project's Raft itself, and has no fallback.
 Result<Base> open_old_version(const std::string& name, const scenarios::Project& project,
-                              const SimulationOptions& options);
+                              const SimulationOptions& options, host::Notifier& notifier);
 
 }  // namespace whitewater::campaign

@@ -134,7 +134,8 @@ std::optional<std::string> commit_named(const std::string& revision, const fs::p
 
 // Exports the commit and its submodules to the cache, unless they are there already. Another
 // process may be exporting the same commit, so this looks again once it has the lock.
-Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder) {
+Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder,
+                                  host::Notifier& notifier) {
     const fs::path top = host::git_output(folder, "rev-parse --show-toplevel").value_or("");
     const fs::path git_folder =
         host::git_output(folder, "rev-parse --absolute-git-dir").value_or("");
@@ -143,7 +144,7 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
     std::uint64_t hash = 0;
     for (const GitTree& tree : trees) hash = hash_text(tree.place.string(), hash);
     const std::string name = fmt::format("commit-{}-{:08x}", commit, hash >> 32U);
-    rafts::BuildCache cache;
+    rafts::BuildCache cache(notifier);
     if (!cache.find(name)) cache.lock(name);
     if (!cache.find(name)) {
         const fs::path target = cache.begin_entry() / "files";  // so that no entry is empty

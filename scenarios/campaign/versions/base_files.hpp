@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/result.hpp"
 
@@ -31,7 +32,8 @@ std::optional<std::string> commit_named(const std::string& revision,
                                         const std::filesystem::path& folder);
 
 // Returns the files of a commit of the folder's repository, with those of its submodules.
-Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder);
+Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder,
+                                  host::Notifier& notifier);
 
 // Returns the tags in the history of a revision that look like a version, such as "v3.6.0", with
 // the newest first.

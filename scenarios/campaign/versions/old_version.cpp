@@ -8,7 +8,6 @@
 #include "scenarios/campaign/versions/base.hpp"
 #include "scenarios/campaign/versions/project_copy.hpp"
 #include "scenarios/rafts/build/coverage.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -32,8 +31,26 @@ std::string lasting_name_of(const Base& old_version) {
     return commit.empty() ? old_version.name : commit;
 }
 
-// Returns a note on each file that differs between two checkouts of a library, but that its adapter
-// never runs. The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
+}  // namespace
+
+Result<std::shared_ptr<rafts::Guest>> guest_upgraded_from(const std::string& name,
+                                                          const SimulationOptions& options,
+                                                          host::Notifier& notifier,
+                                                          const std::string& directory) {
+    rafts::Guest::keep_versions_apart();
+    const scenarios::RaftSource source =
+        options.guest ? options.guest->source() : scenarios::RaftSource();
+    const Result<Base> opened =
+        open_old_version(name, project_that_builds(source, directory), options, notifier);
+    if (!opened) return opened.errors();
+    const rafts::Guest& old_version = *opened->guest;
+    // The hash of a command covers only the files that it names, and not what those import.
+    if (source.command.empty() && old_version.title_and_hash() == options.raft())
+        notifier.note("note: the adapter of {} is the same file as the new one", name);
+    return options.guest->upgraded_from(old_version, lasting_name_of(*opened));
+}
+
+// The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
 // net_transport.go has changed the format on the wire. Only the builder sees the files of a
 // release.
 std::vector<std::string> notes_on_untested_changes(const rafts::Guest& upgraded) {
@@ -50,34 +67,6 @@ std::vector<std::string> notes_on_untested_changes(const rafts::Guest& upgraded)
             notes.push_back(fmt::format(
                 "the two versions differ in {}, which the adapter never runs", name.string()));
     return notes;
-}
-
-}  // namespace
-
-Result<std::shared_ptr<rafts::Guest>> guest_upgraded_from(const std::string& name,
-                                                          const SimulationOptions& options,
-                                                          const std::string& directory) {
-    rafts::Guest::keep_versions_apart();
-    const scenarios::RaftSource source =
-        options.guest ? options.guest->source() : scenarios::RaftSource();
-    const Result<Base> opened =
-        open_old_version(name, project_that_builds(source, directory), options);
-    if (!opened) return opened.errors();
-    const rafts::Guest& old_version = *opened->guest;
-    // The hash of a command covers only the files that it names, and not what those import.
-    if (source.command.empty() && old_version.title_and_hash() == options.raft())
-        tools::print_err("note: the adapter of {} is the same file as the new one\n", name);
-    return options.guest->upgraded_from(old_version, lasting_name_of(*opened));
-}
-
-std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::string& directory) {
-    if (options.upgrade_from.empty() || (options.guest && options.guest->has_old_version()))
-        return {};
-    const auto guest = guest_upgraded_from(options.upgrade_from, options, directory);
-    if (!guest) return guest.errors();
-    options.guest = *guest;
-    options.upgrade_notes = notes_on_untested_changes(*options.guest);
-    return {};
 }
 
 }  // namespace whitewater::campaign

@@ -14,10 +14,11 @@ namespace whitewater::campaign {
 // REQUIRES: `options.guest` has no old version yet.
 Result<std::shared_ptr<rafts::Guest>> guest_upgraded_from(const std::string& name,
                                                           const SimulationOptions& options,
+                                                          host::Notifier& notifier,
                                                           const std::string& directory = ".");
 
-// Does that for `options.upgrade_from`, unless it is empty, or the guest has its old version.
-std::vector<Diagnostic> add_old_version(SimulationOptions& options,
-                                        const std::string& directory = ".");
+// Returns a note on each file that differs between two checkouts of a library, but that its adapter
+// never runs. REQUIRES: `upgraded` has an old version.
+std::vector<std::string> notes_on_untested_changes(const rafts::Guest& upgraded);
 
 }  // namespace whitewater::campaign

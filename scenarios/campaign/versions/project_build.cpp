@@ -20,7 +20,6 @@
 #include "scenarios/rafts/guest.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -87,21 +86,23 @@ std::uint64_t hash_of_sources_of(const Project& project) {
     return hash;
 }
 
-Result<void> run_build_of(const Project& project) {
-    const rafts::BuildOutcome build = rafts::run_build(project.build.text, project.path_of("."));
+Result<void> run_build_of(const Project& project, host::Notifier& notifier) {
+    const rafts::BuildOutcome build =
+        rafts::run_build(project.build.text, project.path_of("."), notifier);
     if (build) return {};
     return project.build.mistake("this command failed" + build.places_text());
 }
 
 // A build that leaves the adapter alone may have found it up to date, or may write another file by
 // now. Only building without the adapter tells those apart.
-Result<void> confirm_build_of(const fs::path& file, const Project& project) {
+Result<void> confirm_build_of(const fs::path& file, const Project& project,
+                              host::Notifier& notifier) {
     const fs::path aside = file.string() + ending_of_old_adapter;
     std::error_code problem;
     fs::rename(file, aside, problem);
     if (problem)
         return about(file, "cannot tell whether `build` writes this: " + problem.message());
-    Result<void> built = run_build_of(project);
+    Result<void> built = run_build_of(project, notifier);
     if (fs::exists(file)) return built;
     fs::rename(aside, file, problem);
     if (!built) return built;
@@ -113,14 +114,14 @@ Result<void> confirm_build_of(const fs::path& file, const Project& project) {
 }
 
 // Leaves an adapter in its place if it finds libraries beside itself, or if the cache is read-only.
-void use_own_copy_of(const fs::path& file) {
+void use_own_copy_of(const fs::path& file, host::Notifier& notifier) {
     const Result<Bytes> bytes = host::read_file(file);
     const std::string_view content = bytes ? as_text(*bytes) : "";
     if (!content.starts_with(start_of_elf) || has_any(content, {"$ORIGIN", "${ORIGIN}"})) return;
     const std::string name =
         fmt::format("built-{:016x}", hash_text(content, hash_text(file.filename().native())));
     try {
-        rafts::BuildCache cache;
+        rafts::BuildCache cache(notifier);
         if (!cache.find(name)) {
             cache.lock(name);
             const fs::path folder = cache.begin_entry() / "files";
@@ -131,7 +132,7 @@ void use_own_copy_of(const fs::path& file) {
         rafts::Guest::use_copy(file,
                                rafts::BuildCache::folder() / name / "files" / file.filename());
     } catch (const std::system_error& error) {
-        tools::print_err("note: a later build may replace {}: {}\n", file.string(), error.what());
+        notifier.note("note: a later build may replace {}: {}", file.string(), error.what());
     }
 }
 
@@ -139,11 +140,11 @@ void use_own_copy_of(const fs::path& file) {
 
 // The lock is on the folder, because `keep` replaces whitewater.toml, and the shards of a search
 // may not share a cache.
-ProjectLock::ProjectLock(const Project& project) {
+ProjectLock::ProjectLock(const Project& project, host::Notifier& notifier) {
     if (holders_of_lock++ > 0) return;
     folder_ = ::open(project.path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
     if (::flock(folder_, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return;
-    tools::print_err("waiting for another command in this project\n");
+    notifier.note("waiting for another command in this project");
     ::flock(folder_, LOCK_EX);
 }
 
@@ -151,17 +152,17 @@ ProjectLock::~ProjectLock() {
     if (--holders_of_lock == 0) ::close(folder_);
 }
 
-Result<void> build_project(const Project& project) {
+Result<void> build_project(const Project& project, host::Notifier& notifier) {
     if (!project.build) return {};
-    const ProjectLock lock(project);
+    const ProjectLock lock(project, notifier);
     std::map<fs::path, std::uint64_t> before;
     for (const fs::path& file : adapter_files_of(project))
         before[file] = hash_of_name_and_time(file);
-    tools::print_err_lines(project.build.text + "\n");
-    if (auto done = run_build_of(project); !done) return done;
+    notifier.on_build(project.build.text);
+    if (auto done = run_build_of(project, notifier); !done) return done;
     // The cache notes the sources from which it has seen an adapter built, so a build with nothing
     // to do needs no confirmation.
-    const rafts::BuildCache cache;
+    const rafts::BuildCache cache(notifier);
     for (const fs::path& file : adapter_files_of(project)) {
         std::error_code ignored;
         if (!fs::exists(file, ignored)) continue;  // opening it says so
@@ -172,9 +173,9 @@ Result<void> build_project(const Project& project) {
         const bool is_written = before[file] != hash_of_name_and_time(file);
         const bool is_noted = !is_written && cache.noted_result(key) == state();
         if (!is_written && !is_noted)
-            if (auto done = confirm_build_of(file, project); !done) return done;
+            if (auto done = confirm_build_of(file, project, notifier); !done) return done;
         fs::remove(file.string() + ending_of_old_adapter, ignored);  // a kill may have left it, too
-        use_own_copy_of(file);
+        use_own_copy_of(file, notifier);
         if (!is_noted) cache.note_result(key, state());
     }
     return {};

@@ -113,15 +113,15 @@ void add_missing_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan
 
 // Locks the cache's entry for these files, and copies them there. An entry whose build has ended is
 // reused. One that a killed build has left is replaced, because its results can't be trusted.
-ProjectCopy::ProjectCopy(const CopyPlan& plan, fs::path below, std::string script, Purpose purpose)
-    : below_(std::move(below)), script_(std::move(script)) {
-    const std::string name = name_for(plan, purpose);
+ProjectCopy::ProjectCopy(const CopyPlan& plan, const Recipe& recipe, host::Notifier& notifier)
+    : below_(recipe.below), script_(recipe.script), notifier_(notifier) {
+    const std::string name = name_for(plan, recipe.purpose);
     cache_.lock(name);
     entry_ = rafts::BuildCache::folder() / name;
     if (cache_.find(name) && is_whole()) {
         // A base's name depends on its files' contents. A name for coverage depends only on their
         // paths, so that copy may be out of date.
-        if (purpose == Purpose::coverage) follow_edits(plan);
+        if (recipe.purpose == Purpose::coverage) follow_edits(plan);
         return;
     }
     host::remove_at_once(entry_);
@@ -160,12 +160,12 @@ bool ProjectCopy::is_whole() const {
 }
 
 rafts::BuildOutcome ProjectCopy::build(const std::string& preamble) const {
-    return rafts::run_build(preamble + preamble_of_build(entry_) + script_, folder());
+    return rafts::run_build(preamble + preamble_of_build(entry_) + script_, folder(), notifier_);
 }
 
 void ProjectCopy::mark_whole() const {
     if (is_whole()) return;
-    host::write_file(entry_ / mark_of_whole_copy, "");
+    host::write_or_notify(entry_ / mark_of_whole_copy, "", notifier_);
     cache_.remove_unused();
 }
 

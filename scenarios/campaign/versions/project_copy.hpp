@@ -39,9 +39,13 @@ class ProjectCopy {
     // user's edits in one copy, so that it compiles only what has changed.
     enum class Purpose : std::uint8_t { base, coverage };
 
-    // `below` is the project's folder among the files, and `script` builds it.
-    ProjectCopy(const CopyPlan& plan, std::filesystem::path below, std::string script,
-                Purpose purpose);
+    struct Recipe {
+        std::filesystem::path below;  // the project's folder among the files
+        std::string script;           // builds the project
+        Purpose purpose = Purpose::base;
+    };
+
+    ProjectCopy(const CopyPlan& plan, const Recipe& recipe, host::Notifier& notifier);
 
     const std::filesystem::path& entry() const { return entry_; }
     std::filesystem::path top() const { return entry_ / "files"; }
@@ -58,7 +62,8 @@ class ProjectCopy {
 
     std::filesystem::path below_;
     std::string script_;
-    rafts::BuildCache cache_;
+    host::Notifier& notifier_;
+    rafts::BuildCache cache_{notifier_};
     std::filesystem::path entry_;
 };
 

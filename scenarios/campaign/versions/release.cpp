@@ -6,7 +6,6 @@
 
 #include "scenarios/campaign/versions/base_files.hpp"
 #include "scenarios/rafts/build/builder.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -26,7 +25,8 @@ std::string release_of_tag(std::string_view tag) {
 }  // namespace
 
 std::vector<std::string> releases_behind(const rafts::Guest& guest,
-                                         const rafts::LibraryManifest& manifest) {
+                                         const rafts::LibraryManifest& manifest,
+                                         host::Notifier& notifier) {
     constexpr std::size_t most_tries = 5;
     const scenarios::RaftSource& source = guest.source();
     if (!source.version.empty()) return {source.version};
@@ -47,9 +47,9 @@ std::vector<std::string> releases_behind(const rafts::Guest& guest,
             releases.push_back(release);
     }
     if (!releases.empty()) return releases;
-    tools::print_err(
+    notifier.note(
         "no tag tells which release {} descends from, so known-bugs compares with {}; "
-        "'git fetch --tags --unshallow' may fetch one\n",
+        "'git fetch --tags --unshallow' may fetch one",
         source.checkout, manifest.version);
     return {manifest.version};
 }

@@ -17,7 +17,6 @@
 #include "scenarios/host/folders.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::rafts {
 
@@ -25,12 +24,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::uintmax_t limit_of_cache() {
+std::uintmax_t limit_of_cache(host::Notifier& notifier) {
     const char* const text = std::getenv("WHITEWATER_CACHE_MIB");
     const auto mebibytes = whole_number<std::uint32_t>(text == nullptr ? "" : text);
     if (!mebibytes && text != nullptr && *text != '\0')
-        tools::print_err(
-            "warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024\n");
+        notifier.note(
+            "warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024");
     return std::uintmax_t{mebibytes.value_or(1'024)} << 20U;
 }
 
@@ -116,7 +115,7 @@ void BuildCache::lock(const std::string& build) {
         lock_ = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
     if (lock_ < 0) return write_error_.assign(errno, std::generic_category());
     if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
-    tools::print_err("waiting for another build in {}\n", folder_.string());
+    notifier_.note("waiting for another build in {}", folder_.string());
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
 }
 
@@ -150,7 +149,7 @@ void BuildCache::remove_unused() const {
     for (const fs::directory_entry& entry : fs::directory_iterator(folder_))
         if (const auto time = entry.last_write_time(is_gone); !is_gone)
             latest_first.emplace(time, entry);
-    const std::uintmax_t limit = limit_of_cache();
+    const std::uintmax_t limit = limit_of_cache(notifier_);
     std::uintmax_t bytes = 0;
     for (const auto& [time, entry] : latest_first) {
         // Locks and the builders' own folders go only by age: nothing tells when they are in use.

@@ -6,13 +6,15 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/host/notifier.hpp"
+
 namespace whitewater::rafts {
 
 // Each entry of the cache is a folder, which appears only when it is complete, and goes at once.
 // Any function may throw std::system_error.
 class BuildCache {
   public:
-    BuildCache() = default;
+    explicit BuildCache(host::Notifier& notifier) : notifier_(notifier) {}
     ~BuildCache();
     BuildCache(const BuildCache&) = delete;
     BuildCache& operator=(const BuildCache&) = delete;
@@ -44,6 +46,7 @@ class BuildCache {
   private:
     std::filesystem::path note_for(std::uint64_t inputs) const;
 
+    host::Notifier& notifier_;
     std::filesystem::path folder_ = folder();
     std::filesystem::path build_folder_;
     int lock_ = -1;

@@ -20,7 +20,6 @@
 #include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/adapters/transport/process_tree.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::rafts {
 
@@ -136,8 +135,9 @@ class PostponedSignals {
     std::map<int, void (*)(int)> handlers_;
 };
 
-// Prints what the pipe has within a moment, and adds it to `output`. Returns false if it had none.
-bool relay_output(int pipe, std::string& output) {
+// Passes on what the pipe has within a moment, and adds it to `output`. Returns false if it had
+// none.
+bool relay_output(int pipe, std::string& output, host::Notifier& notifier) {
     constexpr int patience_ms = 50;
     constexpr std::size_t bytes_to_keep = 1 << 20;
     pollfd news{pipe, POLLIN, 0};
@@ -146,7 +146,7 @@ bool relay_output(int pipe, std::string& output) {
     const ssize_t size = ::read(pipe, buffer.data(), buffer.size());
     if (size <= 0) return false;
     const std::string text(buffer.data(), static_cast<std::size_t>(size));
-    tools::print_err_bytes(text);
+    notifier.on_output(text);
     if (output.size() > 2 * bytes_to_keep) output.erase(0, bytes_to_keep);
     output += text;
     return true;
@@ -194,10 +194,11 @@ std::vector<std::string> places_of_errors(std::string_view output) {
     return places;
 }
 
-// Runs a build in a shell, and passes its output on to standard error. If it fails, the result
+// Runs a build in a shell, and passes its output on to the notifier. If it fails, the result
 // names the places of its errors. A signal that asks us to end first ends the build. This waits for
 // the shell, and not for the end of its output, because a build may leave a daemon behind.
-BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command) {
+BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command,
+                               host::Notifier& notifier) {
     std::array<int, 2> pipe{};
     if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
     const PostponedSignals signals;  // its destructor raises a signal that has arrived meanwhile
@@ -209,9 +210,9 @@ BuildOutcome run_build_command(const std::filesystem::path& folder, const std::s
     while (supervisor > 0 && ::waitpid(supervisor, &status, WNOHANG) == 0) {
         if (postponed_signal != 0) ::kill(supervisor, SIGTERM);
         // relay_output() returns at once if the build has closed its output, so don't spin then.
-        if (!relay_output(pipe[0], output)) ::usleep(1'000);
+        if (!relay_output(pipe[0], output, notifier)) ::usleep(1'000);
     }
-    relay_output(pipe[0], output);  // what the build has printed just before its end
+    relay_output(pipe[0], output, notifier);  // what the build has printed just before its end
     ::close(pipe[0]);
     if (status == 0) return {.has_succeeded = true};
     return {.places = places_of_errors(output)};

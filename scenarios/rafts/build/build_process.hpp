@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/host/text_lines.hpp"
 
 namespace whitewater::rafts {
@@ -19,9 +20,10 @@ struct BuildOutcome {
     std::string places_text() const;
 };
 
-// Runs a shell command in the folder. All its output goes to standard error, because standard
-// output may be JSON. A signal that asks this process to end also ends the command.
-BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command);
+// Runs a shell command in the folder. All its output goes to the notifier. A signal
+// that asks this process to end also ends the command.
+BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command,
+                               host::Notifier& notifier);
 
 // Returns BuildOutcome::places for the output of a compiler for C, C++, Go, Rust, or Java.
 std::vector<std::string> places_of_errors(std::string_view output);

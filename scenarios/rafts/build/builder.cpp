@@ -17,7 +17,6 @@
 #include "scenarios/rafts/build/build_cache.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::rafts {
 
@@ -182,7 +181,7 @@ std::string builder_command(const LibraryManifest& manifest,
 // Lets the library's builder build the adapter in the folder `out`, for the requested version or
 // checkout. Returns the hash of the built file.
 Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manifest,
-                               const BuildRequest& request) {
+                               const BuildRequest& request, host::Notifier& notifier) {
     // "library" is the builder's subcommand. mistake_in() has ruled out a version with a checkout.
     std::vector<std::string> arguments{"library", out};
     std::string origin = manifest.version;
@@ -194,10 +193,10 @@ Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manif
         origin = "from " + request.checkout;
     }
     if (request.has_coverage) arguments.emplace_back("--coverage");
-    tools::print_err("building {} with {} {}{}\n", manifest.name, manifest.library, origin,
-                     request.has_coverage ? ", for coverage" : "");
+    notifier.note("building {} with {} {}{}", manifest.name, manifest.library, origin,
+                  request.has_coverage ? ", for coverage" : "");
     const std::string command = builder_command(manifest, arguments) + " > /dev/null";
-    if (const BuildOutcome build = run_build_command(manifest.folder, command); !build)
+    if (const BuildOutcome build = run_build_command(manifest.folder, command, notifier); !build)
         return about("--raft", "cannot build " + manifest.name + build.places_text());
     const Result<Bytes> file = host::read_file(adapter_in(out));
     if (!file) return file.errors();
@@ -224,11 +223,14 @@ std::string build_environment() {
                        shell_word(guests));
 }
 
-BuildOutcome run_build(const std::string& script, const fs::path& folder) {
+BuildOutcome run_build(const std::string& script, const fs::path& folder,
+                       host::Notifier& notifier) {
     const std::string variables = limit_of_builds() + build_environment();
     // Without pipefail, `make | tee log` would succeed, and leave the previous Raft to be tested.
-    return run_build_command(folder, fmt::format("(export {}; bash -e -o pipefail -c {})",
-                                                 variables, single_quoted(script)));
+    return run_build_command(
+        folder,
+        fmt::format("(export {}; bash -e -o pipefail -c {})", variables, single_quoted(script)),
+        notifier);
 }
 
 std::optional<std::string> run_builder(const LibraryManifest& manifest,
@@ -241,7 +243,8 @@ std::optional<std::string> run_builder(const LibraryManifest& manifest,
 // Returns the adapter from the cache, and builds it first if it is missing. An entry is named after
 // the toolchain and the sources. For a user's adapter or checkout, it is named after the built file
 // instead, and the builder runs unless the cache knows the result of the very same inputs.
-Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request) {
+Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request,
+                                   host::Notifier& notifier) {
     if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
     // Naming the default version must find the same entry of the cache as naming none.
     if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))
@@ -255,7 +258,7 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
                            hash_text(toolchain, hash), request.has_coverage ? "-coverage" : "");
     };
     try {
-        BuildCache cache;
+        BuildCache cache(notifier);
         const std::optional<std::uint64_t> inputs = hash_of_inputs(manifest, request, toolchain);
         const auto cached = [&]() -> std::optional<BuiltAdapter> {
             const std::optional<std::uint64_t> hash =
@@ -268,7 +271,8 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
         // Wait for any process that is building the same adapter, and then look in the cache again.
         if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
         if (const std::optional<BuiltAdapter> adapter = cached()) return *adapter;
-        const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);
+        const Result<std::uint64_t> file =
+            build_in(cache.begin_entry(), manifest, request, notifier);
         if (!file) return file.errors();
         const std::uint64_t hash = sources.value_or(*file);
         // If the user has saved a file during the build, nobody knows which version it has read.

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/rafts/build/build_process.hpp"
 #include "scenarios/rafts/build/manifest.hpp"
 
@@ -28,9 +29,10 @@ struct BuiltAdapter {
     std::uint64_t hash = 0;
 };
 
-// Returns the adapter from the cache, and builds it first if it is missing. A build is announced on
-// standard error, where the builder also prints its errors.
-Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request);
+// Returns the adapter from the cache, and builds it first if it is missing. The notifier learns
+// of a build, and gets its output.
+Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request,
+                                   host::Notifier& notifier);
 
 // Returns "1.6.0" for "v1.6.0", which is the same version.
 std::string_view without_v(std::string_view version);
@@ -41,7 +43,8 @@ bool is_exact_version(const std::string& version);
 std::string build_environment();
 
 // Runs the `build` script of whitewater.toml in the folder.
-BuildOutcome run_build(const std::string& script, const std::filesystem::path& folder);
+BuildOutcome run_build(const std::string& script, const std::filesystem::path& folder,
+                       host::Notifier& notifier);
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 // `variables` has assignments for a shell.

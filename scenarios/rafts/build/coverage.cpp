@@ -97,12 +97,12 @@ Result<std::string> coverage_summary(std::string_view table,
 }
 
 Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
-                                    const std::string& table_file) {
+                                    const std::string& table_file, host::Notifier& notifier) {
     const Result<std::string> table = table_of_counters(adapter, counters);
     if (!table) return table.errors();
     Result<std::string> summary = coverage_summary(*table, adapter.manifest.replaced);
-    if (summary &&
-        host::write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
+    const std::string heading = "file\tline\tfunction\tstatements\texecuted\n";
+    if (summary && host::write_or_notify(table_file, heading + *table, notifier))
         *summary += fmt::format("  {} has each function\n", table_file);
     return summary;
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "scenarios/rafts/build/builder.hpp"
 
 namespace whitewater::rafts {
@@ -35,6 +36,6 @@ Result<std::string> coverage_summary(std::string_view table,
 // Adds up the coverage counters that programs have saved in the folder, and writes a table with a
 // line for each function to the file. Returns coverage_summary() of that table.
 Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
-                                    const std::string& table_file);
+                                    const std::string& table_file, host::Notifier& notifier);
 
 }  // namespace whitewater::rafts

@@ -5,7 +5,6 @@
 #include <deque>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
@@ -20,7 +19,7 @@
 
 namespace whitewater::server {
 
-using host::report_errors;
+using tools::report_errors;
 using tools::text_of;
 
 namespace {
@@ -318,7 +317,7 @@ int bench_command(const Words& words) {
         };
     const LoadResult result = run_load(*settings);
     if (settings->progress) tools::print_err_bytes("\033[K");
-    if (!history_file.empty()) host::write_file(history_file, history);
+    if (!history_file.empty()) tools::write_output(history_file, history);
     (parsed.has("json") ? print_json : print_text)(result);
     if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);
     return result.latencies.count() > 0 ? 0 : exit_unavailable;

@@ -3,7 +3,6 @@
 
 #include <csignal>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/server/commands/local_cluster.hpp"
 #include "tools/server/disk/data_directory.hpp"
@@ -12,8 +11,8 @@
 namespace whitewater::server {
 
 namespace fs = std::filesystem;
-using host::report_errors;
 using tools::print_out;
+using tools::report_errors;
 
 namespace {
 
@@ -156,7 +155,7 @@ std::vector<Diagnostic> create(const fs::path& file, const Parsed& parsed) {
             "    metrics: 127.0.0.1:{3}\n    data: n{0}\n",
             i + 1, port + 10 * i, port + 10 * i + 1, port + 10 * i + 2);
     fs::create_directories(file.parent_path());
-    if (host::write_file(file, text)) print_out("wrote {}\n", file.string());
+    if (tools::write_output(file, text)) print_out("wrote {}\n", file.string());
     return {};
 }
 

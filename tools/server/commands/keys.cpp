@@ -4,7 +4,6 @@
 #include <iostream>
 #include <iterator>
 
-#include "scenarios/host/files.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/translation.hpp"
@@ -13,7 +12,7 @@
 namespace whitewater::server {
 
 namespace po = boost::program_options;
-using host::report_errors;
+using tools::report_errors;
 
 namespace {
 

@@ -9,10 +9,10 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/server/etcd/translation.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 
@@ -158,7 +158,7 @@ NodeSet LocalCluster::partition() const {
 }
 
 bool LocalCluster::set_partition(NodeSet side) const {
-    if (!host::write_file(folder_ / "partition", side.is_empty() ? "" : names_of(side) + "\n"))
+    if (!tools::write_output(folder_ / "partition", side.is_empty() ? "" : names_of(side) + "\n"))
         return false;
     signal(running(), SIGUSR1);
     return true;

@@ -2,7 +2,6 @@
 #include <csignal>
 #include <system_error>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -16,12 +15,12 @@ int dispatch(const Words& words) {
         {"serve", serve_command}, {"cluster", cluster_command},   {"put", key_put_command},
         {"get", key_get_command}, {"delete", key_delete_command}, {"bench", bench_command}};
     if (words.empty() || !commands.contains(words.front()))
-        return host::report_errors(
+        return tools::report_errors(
             {about("whitewater-server", "'whitewater --help' lists the commands")});
     try {
         return commands.at(words.front())(Words(words.begin() + 1, words.end()));
     } catch (const std::system_error& failure) {
-        return host::report_errors({about("whitewater", failure.what())});
+        return tools::report_errors({about("whitewater", failure.what())});
     } catch (const std::exception& failure) {
         tools::print_err("whitewater: internal error: {}\n", failure.what());
         return exit_code(scenarios::Verdict::internal_error);

@@ -3,15 +3,15 @@
 #include <fstream>
 #include <iterator>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/report/log.hpp"
 #include "tools/server/server.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::server {
 
-using host::report_errors;
+using tools::report_errors;
 using tools::text_of;
 
 namespace {

@@ -6,7 +6,6 @@
 #include <optional>
 #include <variant>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/input.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/outputs.hpp"
@@ -18,6 +17,7 @@
 #include "tools/whitewater/check/inputs.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/options/command_options.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
@@ -120,7 +120,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 // Returns an error if --html or --order is given with several inputs, or names a file that must not
 // be replaced.
 std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& inputs) {
-    const std::vector<host::OutputFile> outputs = host::outputs_given(parsed, {"html", "order"});
+    const std::vector<host::OutputFile> outputs = outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && inputs.recordings.size() + (inputs.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
     const std::vector<Diagnostic> clashes = host::output_errors(inputs.files, outputs);
@@ -168,34 +168,32 @@ int check_command(const std::vector<std::string>& words) {
         "tools/docs/histories.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return host::report_errors(lacking);
+        return report_errors(lacking);
     CheckHistoryOptions options;
-    if (const auto done = read_options(parsed, options); !done)
-        return host::report_errors(done.errors());
+    if (const auto done = read_options(parsed, options); !done) return report_errors(done.errors());
     options.command = "whitewater check";
     for (const std::string& word : words) options.command += " " + shell_word(word);
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     const scenarios::ExplainMode explain = parsed.has("explain")
                                                ? scenarios::ExplainMode::with_explanation
                                                : scenarios::ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
-    if (!renamings) return host::report_errors(renamings.errors());
+    if (!renamings) return report_errors(renamings.errors());
     for (const auto& [ours, theirs] : *renamings)
         if (linearizability::is_known_operation(ours) &&
             std::ranges::contains(options.ignore, theirs))
-            return host::report_errors(
-                {about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
+            return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
     Inputs inputs = read_inputs(parsed.files, options.format,
                                 is_together ? HistoryGrouping::together : HistoryGrouping::apart,
                                 {options.ignore, *renamings});
-    if (!inputs.errors.empty()) return host::report_errors(inputs.errors);
-    if (const auto problem = output_error(parsed, inputs)) return host::report_errors({*problem});
+    if (!inputs.errors.empty()) return report_errors(inputs.errors);
+    if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
     if (const auto problem = history_option_error(inputs, options))
-        return host::report_errors({*problem});
+        return report_errors({*problem});
     if (!inputs.skipped.empty())
         print_err(
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",

@@ -3,7 +3,16 @@
 
 #include "sim/base/text.hpp"
 
+#include <string_view>
+
 namespace whitewater::tools {
+
+// A paragraph for the help of each command that takes scenarios.
+inline constexpr std::string_view about_names =
+    "FILE is a path or a built-in scenario, such as @election/a_leader_emerges. @election selects "
+    "that whole folder. @all selects everything except the short examples in @recipes and the "
+    "library bugs in @upstream. @standard also omits the scenarios for the planted bugs in "
+    "Whitewater's own Raft.\n";
 
 struct Parsed;
 

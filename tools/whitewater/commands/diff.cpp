@@ -1,13 +1,13 @@
 // whitewater diff: compares two traces.
 
 #include "tools/analysis/diff/diff.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
@@ -35,7 +35,7 @@ int diff_command(const Words& words) {
                     "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
     if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return host::report_errors(lacking);
+        return report_errors(lacking);
     if (parsed.files.size() != 2) {
         print_err("whitewater: diff needs two traces, not {}\n{}\n", parsed.files.size(),
                   help.usage);
@@ -45,16 +45,16 @@ int diff_command(const Words& words) {
     std::vector<Diagnostic> errors;
     options.most = limit_of(parsed, errors);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     const Result<sim::Trace> a = host::load_trace(parsed.files[0]);
     const Result<sim::Trace> b = host::load_trace(parsed.files[1]);
-    if (!a) host::report_errors(a.errors());
-    if (!b) return host::report_errors(b.errors());
+    if (!a) report_errors(a.errors());
+    if (!b) return report_errors(b.errors());
     if (!a) return exit_code(scenarios::Verdict::usage);
     const analysis::Comparison comparison = analysis::compare(*a, *b);
     const int code = comparison.differences.empty() ? 0 : differ_code;
     if (parsed.has("quiet")) return code;
-    if (options.width == 0) options.wrap = host::terminal_width();
+    if (options.width == 0) options.wrap = terminal_width();
     options.name_a = parsed.files[0];
     options.name_b = parsed.files[1];
     print_lines(analysis::format_comparison(*a, *b, comparison, options));

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/library.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/text_lines.hpp"
@@ -14,6 +13,7 @@
 #include "tools/whitewater/glossary/glossary.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -39,7 +39,8 @@ To understand the output:
 // Returns a command in which a planted bug violates the check; empty if @bugs has no such scenario.
 std::string planted_bug_command(const std::string& check) {
     if (check.empty()) return {};
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({"@bugs"});
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios({"@bugs"}, console());
     if (!files) return {};
     for (const host::ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = host::load_scenario(file);
@@ -53,7 +54,8 @@ std::string planted_bug_command(const std::string& check) {
 // names only a check, so this runs the demos, which takes a fraction of a second.
 std::map<std::string, std::string> demos_by_id() {
     std::map<std::string, std::string> commands;
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({"@bug_demos"});
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios({"@bug_demos"}, console());
     if (!files) return commands;
     for (const host::ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = host::load_scenario(file);
@@ -102,7 +104,7 @@ void print_all_words() {
 // Scripts read the list of all words from a plain `whitewater explain`, so a pipe or a file gets
 // that list, and the topics go to standard error.
 void print_topics() {
-    const bool is_on_terminal = host::terminal_width() != 0;
+    const bool is_on_terminal = terminal_width() != 0;
     if (is_on_terminal) return print_lines(list_of_topics);
     print_all_words();
     flush_output();
@@ -124,7 +126,7 @@ int explain_command(const std::vector<std::string>& words) {
     options.add_options()("all", "list all words, one per line");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (parsed.has("all")) {
-        if (!parsed.files.empty()) return host::report_errors({about("--all", "takes no WORD")});
+        if (!parsed.files.empty()) return report_errors({about("--all", "takes no WORD")});
         print_all_words();
         return 0;
     }
@@ -147,13 +149,13 @@ int explain_command(const std::vector<std::string>& words) {
             hint = word.starts_with('@')
                        ? "to read a scenario, use 'whitewater format NAME'"
                        : "for a failure folder, use 'whitewater replay FOLDER --explain'";
-        return host::report_errors(
+        return report_errors(
             {about("whitewater explain", fmt::format("unknown word '{}'; {}", word, hint))});
     }
     // The width is 0 for a pipe or a file.
     const std::size_t columns =
-        host::terminal_width() == 0 ? 80 : std::min<std::size_t>(host::terminal_width(), 80);
-    print_lines(host::wrapped_lines(fmt::format("{}", fmt::join(texts, "\n")), columns, 0));
+        terminal_width() == 0 ? 80 : std::min<std::size_t>(terminal_width(), 80);
+    print_lines(wrapped_lines(fmt::format("{}", fmt::join(texts, "\n")), columns, 0));
     return 0;
 }
 

@@ -1,6 +1,5 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
 #include "scenarios/campaign/explorer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/outputs.hpp"
@@ -39,21 +38,19 @@ po::options_description explore_options() {
     add("print", "print the first run's scenario and exit");
     add_digest_options(options);
     add_project_options(options);
-    campaign::add_simulation_options(options);
+    add_simulation_options(options);
     return options;
 }
 
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
-std::vector<Diagnostic> read_options(const Parsed& parsed, campaign::ExploreOptions& options,
+std::vector<Diagnostic> read_options(const Parsed& parsed, CommandOptions& options,
                                      campaign::Plan& plan) {
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    options.shrinks = !parsed.has("no-shrink");
-    options.has_coverage = parsed.has("coverage");
-    plan.options = options;
+    plan.options = options.simulation.saved;
     plan.is_swarm = parsed.has("swarm");
     plan.has_planned_failure = parsed.has("planned-failure");
     plan.ends_at_failure = parsed.has("fail-fast");
-    plan.seeds = campaign::seeds_given(parsed.options, errors);
+    plan.seeds = seeds_given(parsed, errors);
     if (parsed.has("for")) {
         const Result<Duration> time = campaign::parse_real_time(text_of(parsed, "for"));
         if (time) plan.lasting = *time;
@@ -75,28 +72,29 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, campaign::ExploreOpti
 // Returns the mistakes in the names of the JUnit and Markdown files, which must not replace
 // `inputs` or a scenario.
 std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
-    const std::vector<host::OutputFile> outputs =
-        host::outputs_given(parsed, {"junit", "markdown"});
+    const std::vector<host::OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
     if (outputs.empty()) return {};
-    const Words files = host::paths_of(host::find_scenarios(parsed.files).value());
+    const Words files = host::paths_of(host::find_scenarios(parsed.files, console()).value());
     inputs.append_range(files);
     return host::output_errors(inputs, outputs);
 }
 
 // Reads the scenarios and the Raft to test. Returns the exit code if there is nothing to run.
-std::optional<int> read_scenarios(const Parsed& parsed, campaign::ExploreOptions& options,
+std::optional<int> read_scenarios(const Parsed& parsed, CommandOptions& options,
                                   campaign::Plan& plan) {
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
-    if (!files) return host::report_errors(files.errors());
-    Result<std::vector<Scenario>> loaded = host::load_scenarios(*files, options.setup);
-    if (!loaded) return host::report_errors(loaded.errors());
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios(parsed.files, console());
+    if (!files) return report_errors(files.errors());
+    Result<std::vector<Scenario>> loaded = host::load_scenarios(
+        *files, campaign::setup_overrides(options.simulation.saved), console());
+    if (!loaded) return report_errors(loaded.errors());
     if (const auto code = choose_raft(parsed, options, *loaded)) return code;
     note_sources(parsed, options);
-    plan = campaign::plan_of(options, *loaded, plan);
+    plan = campaign::plan_of(options.simulation, *loaded, plan);
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
-            return host::report_errors(errors);
-        return campaign::report_nothing_applicable(options);
+            return report_errors(errors);
+        return campaign::report_nothing_applicable(options.simulation, options.digest);
     }
     if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
     return std::nullopt;
@@ -144,24 +142,24 @@ int explore_command(const Words& words) {
             "the search, unless it matches a listed bug of an unchanged library. With "
             "--swarm, the scenarios are generated at random, so no FILE is needed. Inside a "
             "project, it builds and tests the project's Raft.\n" +
-            std::string(host::about_names),
+            std::string(about_names),
         .needs_file = false};
     if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;
 
     resume_coverage(parsed);
-    campaign::ExploreOptions options;
+    CommandOptions options;
     campaign::Plan plan;
     if (const auto errors = read_options(parsed, options, plan); !errors.empty())
-        return host::report_errors(errors);
+        return report_errors(errors);
     if (const auto code = read_scenarios(parsed, options, plan)) return *code;
     if (const auto errors = fit_to_folder(parsed, plan); !errors.empty())
-        return host::report_errors(errors);
+        return report_errors(errors);
     if (plan.seeds && plan.seeds->last - plan.seeds->first < plan.shard.count - 1)
-        return host::report_errors({about("--shard", "there are more shards than seeds")});
-    static_cast<campaign::VerdictOptions&>(options) = plan.options;
-    Result<campaign::Runs> runs = campaign::Runs::of(plan, options);
-    if (!runs) return host::report_errors(runs.errors());
-    runs->counts_situations = options.has_coverage;
+        return report_errors({about("--shard", "there are more shards than seeds")});
+    options.simulation.saved = plan.options;  // a resumed search brings its own
+    Result<campaign::Runs> runs = campaign::Runs::of(plan, options.simulation);
+    if (!runs) return report_errors(runs.errors());
+    runs->counts_situations = parsed.has("coverage");
     if (parsed.has("print")) {
         print_lines(print(runs->scenario({plan.at(0).seed, 0})));
         return 0;
@@ -170,8 +168,12 @@ int explore_command(const Words& words) {
     campaign::CampaignFolder folder(folder_for(parsed));
     if (const auto code = folder.lock()) return *code;
     if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
-        return host::report_errors(errors);
-    return campaign::run_search(plan, *runs, folder, options);
+        return report_errors(errors);
+    return campaign::run_search(plan, *runs, folder,
+                                {.simulation = options.simulation,
+                                 .digest = options.digest,
+                                 .shrinks = !parsed.has("no-shrink"),
+                                 .has_coverage = parsed.has("coverage")});
 }
 
 }  // namespace whitewater::tools

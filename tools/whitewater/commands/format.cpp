@@ -1,6 +1,5 @@
 // whitewater format: prints scenario files in canonical form.
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/library.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
@@ -18,7 +17,7 @@ namespace {
 Result<std::string> formatted(const std::string& text, const std::string& name) {
     const Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, name);
     if (!parsed) return parsed.errors();
-    for (const Diagnostic& warning : warnings_about(*parsed)) host::print_diagnostic(warning);
+    for (const Diagnostic& warning : warnings_about(*parsed)) print_diagnostic(warning);
     std::string canonical = scenarios::print(*parsed);
     // The canonical form can be longer, for example because of "at 9.000s".
     if (canonical != text && !scenarios::parse(canonical, name))
@@ -37,11 +36,12 @@ int format_command(const Words& words) {
     Parsed parsed;
     const Help help{"usage: whitewater format [OPTION]... FILE...",
                     "Prints scenario files in canonical form. Comments are preserved.\n" +
-                        std::string(host::about_names)};
+                        std::string(about_names)};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
 
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
-    if (!files) return host::report_errors(files.errors());
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios(parsed.files, console());
+    if (!files) return report_errors(files.errors());
     std::vector<Diagnostic> errors;
     bool all_canonical = true;
     for (const host::ScenarioFile& file : *files) {
@@ -58,10 +58,10 @@ int format_command(const Words& words) {
         } else if (!parsed.has("in-place")) {
             print_lines(*result);
         } else if (!is_unchanged) {
-            host::write_file(file.path, *result);
+            write_output(file.path, *result);
         }
     }
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     const bool is_check = parsed.has("check");
     return is_check && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
 }

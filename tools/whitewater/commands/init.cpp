@@ -4,7 +4,6 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/triage/project/project.hpp"
@@ -68,7 +67,7 @@ bool write_new_files(const init::NewProject& project) {
             const fs::path folder = fs::path(name).parent_path();
             if (!folder.empty()) fs::create_directories(folder, error);
             if (error) print_unwritten("cannot create " + folder.string() + ": " + error.message());
-            if (error || !host::write_file(name, text)) {
+            if (error || !write_output(name, text)) {
                 // Only whitewater.toml can have existed before, with --own-adapter. It comes last,
                 // so this never removes it.
                 for (const std::string& path : written) fs::remove(path, error);
@@ -114,7 +113,7 @@ bool try_build() {
     const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
     print_out("building your solution; the first time takes up to a minute\n");
     std::fflush(stdout);
-    return written && rafts::run_build(written->build.text, ".").has_succeeded;
+    return written && rafts::run_build(written->build.text, ".", console()).has_succeeded;
 }
 
 void print_failed_build(const init::NewProject& project) {
@@ -157,13 +156,13 @@ int init_command(const std::vector<std::string>& words) {
         .needs_file = false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())
-        return host::report_errors({about(
-            parsed.files.front(), "init takes no arguments; run it in your project's folder")});
+        return report_errors({about(parsed.files.front(),
+                                    "init takes no arguments; run it in your project's folder")});
 
     const Result<init::NewProject> project = plan_for_options(parsed);
-    if (!project) return host::report_errors(project.errors());
+    if (!project) return report_errors(project.errors());
     // Check all paths before writing any, so that a conflict leaves the project as it was.
-    if (const auto obstacle = first_conflict(*project)) return host::report_errors({*obstacle});
+    if (const auto obstacle = first_conflict(*project)) return report_errors({*obstacle});
     if (!write_new_files(*project)) return 0;  // the lost output sets the exit code
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project->links)

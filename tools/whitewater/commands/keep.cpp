@@ -6,11 +6,11 @@
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/campaign/options/simulation_options.hpp"
 #include "scenarios/campaign/versions/project_build.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -70,23 +70,23 @@ int keep_command(const std::vector<std::string>& words) {
                     "writes those to bug.txt in the new folder.\n"};
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    if (const auto mistake = mistake_in_keep(parsed)) return host::report_errors({*mistake});
+    if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
     for (std::string& folder : parsed.files) {
         // Also accept the path of a failure's report, because that is what `test` prints.
         const std::filesystem::path path = folder;
         if (path.filename() == scenarios::failure_files::report)
             folder = path.has_parent_path() ? path.parent_path() : ".";
         if (const auto example = scenarios::read_example(folder); !example)
-            return host::report_errors(example.errors());
+            return report_errors(example.errors());
     }
     const Result<scenarios::Project> project = campaign::project_here();
-    if (!project) return host::report_errors(project.errors());
+    if (!project) return report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
-    const campaign::ProjectLock lock(*project);
+    const campaign::ProjectLock lock(*project, console());
     const std::vector<Diagnostic> errors = keep_each(parsed);
     if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    return errors.empty() ? 0 : host::report_errors(errors);
+    return errors.empty() ? 0 : report_errors(errors);
 }
 
 }  // namespace whitewater::tools

@@ -4,7 +4,6 @@
 #include <filesystem>
 
 #include "scenarios/campaign/options/saved_verdict.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/report/saved/files.hpp"
@@ -85,14 +84,15 @@ int search_for_kit(std::vector<std::string> words) {
 // Builds the project's adapter for a test in C++, and says how to open it from any directory.
 int print_adapter(const std::filesystem::path& file) {
     if (const auto project = scenarios::read_project(file); !project)
-        return host::report_errors(project.errors());
+        return report_errors(project.errors());
     const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
     current_path(folder);
-    campaign::SimulationOptions options;
-    const auto errors = open_raft_of(scenarios::read_project(file.filename()).value(), {}, options);
-    if (!errors.empty()) return host::report_errors(errors);
-    if (options.guest == nullptr) return host::report_errors({about(file, "it names no Raft")});
-    const rafts::Guest& guest = *options.guest;
+    CommandOptions options;
+    const auto opened = open_raft_of(scenarios::read_project(file.filename()).value(), {}, options);
+    if (!opened) return report_errors(opened.errors());
+    if (options.simulation.guest == nullptr)
+        return report_errors({about(file, "it names no Raft")});
+    const rafts::Guest& guest = *options.simulation.guest;
     scenarios::Json adapter;
     if (!guest.is_program())
         adapter["file"] = guest.built() ? guest.built()->file
@@ -113,7 +113,7 @@ int kit_command(const std::vector<std::string>& words) {
     if (words.size() == 2 && words[0] == "adapter") return print_adapter(words[1]);
     if (words.size() == 2 && words[0] == "field") {
         const Result<std::vector<std::string>> texts = rafts::field_of_manifest(words[1]);
-        if (!texts) return host::report_errors(texts.errors());
+        if (!texts) return report_errors(texts.errors());
         for (const std::string& text : *texts) print_lines(text + "\n");
         return 0;
     }

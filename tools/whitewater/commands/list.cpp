@@ -1,7 +1,6 @@
 // whitewater list: prints the names of scenarios and what they are about, or those of Rafts.
 #include <fmt/ranges.h>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/library.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/text_lines.hpp"
@@ -9,6 +8,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -26,12 +26,12 @@ std::string first_sentence(const scenarios::Scenario& scenario) {
 }
 
 int list_rafts(const Parsed& parsed) {
-    if (!parsed.files.empty()) return host::report_errors({about("--rafts", "takes no FILE")});
+    if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
     const Result<std::vector<std::string>> names = rafts::shipped_libraries();
-    if (!names) return host::report_errors(names.errors());
+    if (!names) return report_errors(names.errors());
     for (const std::string& name : *names) {
         const Result<rafts::LibraryManifest> found = rafts::manifest_of(name);
-        if (!found) return host::report_errors(found.errors());
+        if (!found) return report_errors(found.errors());
         const rafts::LibraryManifest& manifest = *found;
         print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
                   manifest.folder.string(), rafts::tried_versions(manifest));
@@ -46,7 +46,7 @@ int list_command(const std::vector<std::string>& words) {
     const Help help{"usage: whitewater list [--rafts | FILE...]",
                     "Lists scenarios, one per line. The default is @all. Use @recipes for short "
                     "examples to copy, or @upstream for bugs found in Raft libraries.\n" +
-                        std::string(host::about_names),
+                        std::string(about_names),
                     /*needs_file=*/false};
     po::options_description options("options");
     options.add_options()(
@@ -56,8 +56,9 @@ int list_command(const std::vector<std::string>& words) {
     const bool lists_all = parsed.files.empty();
     if (lists_all) parsed.files = {"@all"};
 
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
-    if (!files) return host::report_errors(files.errors());
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios(parsed.files, console());
+    if (!files) return report_errors(files.errors());
     std::vector<Diagnostic> errors;
     for (const host::ScenarioFile& file : *files) {
         const Result<scenarios::Scenario> scenario = host::load_scenario(file);
@@ -68,9 +69,9 @@ int list_command(const std::vector<std::string>& words) {
         print_out("{:<42}  {}\n", file.name, first_sentence(*scenario));
     }
     // A script may run every name that it reads here, so only people are told of the others.
-    if (lists_all && host::terminal_width() != 0)
+    if (lists_all && terminal_width() != 0)
         print_out("\nFor short scenarios to copy, run 'whitewater list @recipes'.\n");
-    return errors.empty() ? 0 : host::report_errors(errors);
+    return errors.empty() ? 0 : report_errors(errors);
 }
 
 }  // namespace whitewater::tools

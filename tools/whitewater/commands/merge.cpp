@@ -6,7 +6,6 @@
 #include "scenarios/campaign/pipeline.hpp"
 #include "scenarios/campaign/runs/situations.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -97,12 +96,11 @@ bool is_out_of_date(const campaign::Plan& plan) {
 // Also writes their page. REQUIRES: there is at least one folder.
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
     const Result<campaign::Plan> first = campaign::CampaignFolder(folders.front()).read_plan();
-    if (!first) return host::report_errors(first.errors());
+    if (!first) return report_errors(first.errors());
     if (is_out_of_date(*first))
-        return host::report_errors(
-            {about(folders.front(),
-                   "this search tested other sources than the project has; repeat "
-                   "it, or merge outside the project")});
+        return report_errors({about(folders.front(),
+                                    "this search tested other sources than the project has; repeat "
+                                    "it, or merge outside the project")});
     // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
@@ -121,18 +119,17 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     for (const std::string& path : folders) {
         campaign::CampaignFolder folder(path);
         const Result<campaign::Plan> read = folder.read_plan();
-        if (!read) return host::report_errors(read.errors());
+        if (!read) return report_errors(read.errors());
         const campaign::Plan& plan = *read;
         if (const std::string other = campaign::difference(*first, plan); !other.empty())
-            return host::report_errors(
-                {about(path, "unlike the first one, this search has " + other)});
+            return report_errors({about(path, "unlike the first one, this search has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
-            return host::report_errors({about(path, "this is the same shard as " + same->second)});
+            return report_errors({about(path, "this is the same shard as " + same->second)});
         if (const auto errors = summary.add_times_of(folder); !errors.empty())
-            return host::report_errors(errors);
+            return report_errors(errors);
         current_shard = path;
         const Result<campaign::ShardProgress> progress = folder.read_results(plan, count_run);
-        if (!progress) return host::report_errors(progress.errors());
+        if (!progress) return report_errors(progress.errors());
         if (!progress->is_complete(plan))
             summary.note_early_end(Verdict::undecided,
                                    "the shard in " + path + " is unfinished; resume it");
@@ -166,15 +163,15 @@ int merge_command(const std::vector<std::string>& words) {
                     "DIR is a shard's folder, or contains such folders up to four levels deep. The "
                     "search fails if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    std::vector<host::OutputFile> outputs = host::outputs_given(parsed, {"junit", "markdown"});
+    std::vector<host::OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
     outputs.push_back(page_of_merge(parsed));
     const Result<std::vector<std::string>> shards = shards_in(parsed.files);
-    if (!shards) return host::report_errors(shards.errors());
+    if (!shards) return report_errors(shards.errors());
     for (const std::string& path : *shards)
         if (const auto errors =
                 host::output_errors(campaign::CampaignFolder(path).own_files(), outputs);
             !errors.empty())
-            return host::report_errors(errors);
+            return report_errors(errors);
     return merge_shards(*shards, parsed);
 }
 

@@ -8,8 +8,6 @@
 #include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/campaign/versions/base.hpp"
-#include "scenarios/campaign/versions/old_version.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/language/quantity.hpp"
@@ -41,32 +39,33 @@ po::options_description replay_options() {
         "does");
     add_verbose_option(options);
     add_project_options(options);
-    campaign::add_simulation_options(options);
+    add_simulation_options(options);
     return options;
 }
 
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
 Result<FailureFile> random_run(const Parsed& parsed, campaign::Seeds seed,
-                               campaign::SimulationOptions& options) {
-    if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
-    if (auto errors = campaign::add_old_version(options); !errors.empty()) return errors;
-    for (const std::string& setting : options.setup)
-        if (options.guest != nullptr && setting.starts_with("mutation"))
+                               CommandOptions& options) {
+    if (const auto opened = open_chosen_raft(parsed, options); !opened) return opened.errors();
+    if (const auto added = add_old_version(options); !added) return added.errors();
+    for (const std::string& setting : options.simulation.saved.settings)
+        if (options.simulation.guest != nullptr && setting.starts_with("mutation"))
             return about("--set", "bugs can be planted only in Whitewater's own Raft");
     campaign::Plan plan;
     plan.is_swarm = true;
     plan.scenarios = {{campaign::random_scenario_name, ""}};
-    const Result<campaign::Runs> runs = campaign::Runs::of(plan, options);
+    const Result<campaign::Runs> runs = campaign::Runs::of(plan, options.simulation);
     if (!runs) return runs.errors();
     return FailureFile{runs->scenario({seed.first, 0}), seed, {}, {}};
 }
 
 // Returns the run that the command line names.
 Result<FailureFile> named_run(const Parsed& parsed, std::optional<campaign::Seeds> seed,
-                              campaign::SimulationOptions& options) {
+                              CommandOptions& options) {
     if (parsed.files.empty()) return random_run(parsed, seed.value(), options);
-    Result<FailureFile> found = read_failure(parsed.files.front(), options.setup, seed);
+    Result<FailureFile> found = read_failure(
+        parsed.files.front(), campaign::setup_overrides(options.simulation.saved), seed);
     if (found && seed) found->scenario.setup.seed = seed->first;
     return found;
 }
@@ -85,11 +84,11 @@ std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<camp
         return {about("--seed", "a failure folder has its own seed; name a scenario in it")};
     return host::output_errors(
         parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
-        host::outputs_given(parsed, {"html", "trace"}));
+        outputs_given(parsed, {"html", "trace"}));
 }
 
 // One run that passes doesn't show that the failure of a folder is gone.
-int debug_saved_run(const FailureFile& saved, const campaign::RunCommandOptions& options,
+int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
                     std::optional<sim::Seq> event) {
     const int code = debug_failure(options, event);
     if (code != 0 || saved.folder.empty()) return code;
@@ -103,7 +102,7 @@ int debug_saved_run(const FailureFile& saved, const campaign::RunCommandOptions&
 // replays it, or runs it for a debugger. With --base, it first says whether the failure is new.
 // Returns the exit code.
 int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
-                    campaign::RunCommandOptions& options) {
+                    CommandOptions& options) {
     std::vector<Diagnostic> errors;
     const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
     const bool debugs = parsed.has("debug") || parsed.has("stop-at");
@@ -111,41 +110,47 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
         errors.push_back(about("--debug", "cannot be combined with --explain, --html, or --trace"));
     const bool has_base = parsed.has("base") && text_of(parsed, "base") != campaign::no_base;
     if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     const Result<FailureFile> found = named_run(parsed, seed, options);
-    if (!found) return host::report_errors(found.errors());
+    if (!found) return report_errors(found.errors());
+    const Words overrides = campaign::setup_overrides(options.simulation.saved);
     const Result<FailureFile> shrunk =
-        parsed.has("original") ? found : shrunk_form(*found, options.setup);
-    if (!shrunk) return host::report_errors(shrunk.errors());
+        parsed.has("original") ? found : shrunk_form(*found, overrides);
+    if (!shrunk) return report_errors(shrunk.errors());
     if (has_base && found->folder.empty())
-        return host::report_errors({about("--base", "needs a failure folder")});
+        return report_errors({about("--base", "needs a failure folder")});
     if (const auto error = campaign::error_for_property(found->saved, found->folder);
         error && has_base)
-        return host::report_errors({*error});
+        return report_errors({*error});
     // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
-    options.scenarios = {(debugs ? shrunk : found).value().scenario};
+    std::vector forms{(debugs ? shrunk : found).value().scenario};
     if (!debugs && !parsed.has("original") && !found->folder.empty())
-        errors = add_other_scenarios(scenarios::FailureFolder(found->folder), options.setup,
-                                     options.scenarios);
-    if (!errors.empty()) return host::report_errors(errors);
-    if (const auto error = adopt_options(parsed, *found, options))
-        return host::report_errors({*error});
-    if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
+        errors = add_other_scenarios(scenarios::FailureFolder(found->folder), overrides, forms);
+    if (!errors.empty()) return report_errors(errors);
+    if (const auto adopted = adopt_options(parsed, *found, options); !adopted)
+        return report_errors(adopted.errors());
+    if (const auto code = choose_raft(parsed, options, forms)) return *code;
     // choose_raft() has removed the scenarios that this Raft can't run.
-    if (options.scenarios.empty()) return campaign::report_nothing_applicable(options);
-    options.persistent_workers.reset();  // each run of a replay gets a fresh program
-    if (debugs) return debug_saved_run(*found, options, event);
+    if (forms.empty())
+        return campaign::report_nothing_applicable(options.simulation, options.digest);
+    options.simulation.persistent_workers.reset();  // each run of a replay gets a fresh program
+    const RunCommandOptions run{.simulation = options.simulation,
+                                .digest = options.digest,
+                                .scenarios = forms,
+                                .trace_file = text_of(parsed, "trace"),
+                                .html_file = text_of(parsed, "html"),
+                                .explain = parsed.has("explain")};
+    if (debugs) return debug_saved_run(*found, run, event);
     host::catch_interrupts();
     if (has_base)
-        errors = print_verdict_on_base(text_of(parsed, "base"), *found, options.scenarios.front(),
-                                       options);
+        errors = print_verdict_on_base(text_of(parsed, "base"), *found, forms.front(),
+                                       options.simulation);
     if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     // For another Raft, replay() compares the two. With --base, the user has chosen the comparison.
     const bool is_other = !has_base && is_other_raft(*found, parsed, options);
-    return replay(*found, *shrunk, options,
-                  is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
+    return replay(*found, *shrunk, run, is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
 }
 
 }  // namespace
@@ -154,20 +159,18 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
 // seed. Returns the exit code.
 int replay_as_parsed(Parsed parsed) {
     std::vector<Diagnostic> errors;
-    const std::optional<campaign::Seeds> seed = campaign::seeds_given(parsed.options, errors);
+    const std::optional<campaign::Seeds> seed = seeds_given(parsed, errors);
     if (errors.empty()) errors = errors_in_files(parsed, seed);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     if (seed) prefer_project(parsed);
     if (parsed.has("base")) rafts::Guest::keep_versions_apart();
-    campaign::RunCommandOptions options;
+    CommandOptions options;
     errors = read_options_and_project(parsed, options);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     // Say which Raft ran. Outside the project's folder, the seed runs with our own Raft, and a pass
     // would suggest that the user's bug is fixed.
-    if (seed && !campaign::names_raft(parsed)) options.ending = "; tested Whitewater's own Raft";
-    options.explain = parsed.has("explain");
-    options.html_file = text_of(parsed, "html");
-    options.trace_file = text_of(parsed, "trace");
+    if (seed && !names_raft(parsed)) options.digest.ending = "; tested Whitewater's own Raft";
+
     return replay_or_debug(parsed, seed, options);
 }
 

@@ -1,5 +1,4 @@
 // whitewater run: runs scenarios and checks the results.
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/outputs.hpp"
@@ -8,6 +7,7 @@
 #include "tools/whitewater/replay/to_shrink.hpp"
 #include "tools/whitewater/run/run_scenarios.hpp"
 #include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -15,7 +15,7 @@ namespace {
 
 po::options_description run_options() {
     po::options_description options("options");
-    campaign::add_seed_options(options);
+    add_seed_options(options);
     options.add_options()(
         "trace", text_value("FILE"),
         "write the run's trace to this file (JSON Lines if it ends in .jsonl); with several runs, "
@@ -31,37 +31,22 @@ po::options_description run_options() {
         "quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
     add_project_options(options);
-    campaign::add_simulation_options(options);
+    add_simulation_options(options);
     return options;
-}
-
-// Reads the options that only this command has. Returns the mistakes.
-std::vector<Diagnostic> read_options(const Parsed& parsed, campaign::RunCommandOptions& options) {
-    std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    options.seeds = campaign::seeds_given(parsed.options, errors);
-    options.trace_file = text_of(parsed, "trace");
-    options.html_file = text_of(parsed, "html");
-    options.out_folder = text_of(parsed, "out");
-    if (parsed.has("out") && options.out_folder.empty())
-        errors.push_back(about("--out", "the name of the folder is empty"));
-    options.explain = parsed.has("explain");
-    options.twice = parsed.has("twice");
-    options.quiet = parsed.has("quiet");
-    return errors;
 }
 
 // Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
 // Raft.
-std::vector<Diagnostic> use_failure_folder(Parsed& parsed, campaign::RunCommandOptions& options) {
+Result<void> use_failure_folder(Parsed& parsed, CommandOptions& options,
+                                std::optional<campaign::Seeds>& seeds) {
     const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
     const Result<FailureFile> shrunk = found ? shrunk_form(*found, {}) : found;
     if (!shrunk) return shrunk.errors();
-    if (const auto error = campaign::error_for_property(found->saved, found->folder))
-        return {*error};
-    if (const auto error = adopt_options(parsed, *shrunk, options)) return {*error};
+    if (const auto error = campaign::error_for_property(found->saved, found->folder)) return *error;
+    if (auto adopted = adopt_options(parsed, *shrunk, options); !adopted) return adopted;
     const scenarios::Scenario& scenario = shrunk->scenario;
     parsed.files = {scenario.source.file};
-    if (!options.seeds) options.seeds = campaign::Seeds{scenario.setup.seed, scenario.setup.seed};
+    if (!seeds) seeds = campaign::Seeds{scenario.setup.seed, scenario.setup.seed};
     return {};
 }
 
@@ -75,29 +60,43 @@ int run_command(const Words& words) {
         "linearizability. Inside a project, it builds and tests the project's Raft, and elsewhere "
         "Whitewater's own, unless you pass --raft or --raft-command. The exit code is that of the "
         "worst verdict.\n" +
-            std::string(host::about_names)};
+            std::string(about_names)};
     if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
 
-    campaign::RunCommandOptions options;
-    if (const auto errors = read_options(parsed, options); !errors.empty())
-        return host::report_errors(errors);
+    CommandOptions options;
+    std::vector<Diagnostic> mistakes = read_options_and_project(parsed, options);
+    std::optional<campaign::Seeds> seeds = seeds_given(parsed, mistakes);
+    if (parsed.has("out") && text_of(parsed, "out").empty())
+        mistakes.push_back(about("--out", "the name of the folder is empty"));
+    if (!mistakes.empty()) return report_errors(mistakes);
+    options.simulation.twice = parsed.has("twice");
     const scenarios::FailureFolder folder(parsed.files.front());
     if (parsed.files.size() == 1 && folder.is_complete())
-        if (const auto errors = use_failure_folder(parsed, options); !errors.empty())
-            return host::report_errors(errors);
+        if (const auto used = use_failure_folder(parsed, options, seeds); !used)
+            return report_errors(used.errors());
     if (const std::string lacking = folder.lack(); !lacking.empty())
-        host::print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(parsed.files);
-    if (!files) return host::report_errors(files.errors());
-    const auto outputs = host::outputs_given(parsed, {"trace", "html", "junit", "markdown"});
+        print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
+    const Result<std::vector<host::ScenarioFile>> files =
+        host::find_scenarios(parsed.files, console());
+    if (!files) return report_errors(files.errors());
+    const auto outputs = outputs_given(parsed, {"trace", "html", "junit", "markdown"});
     if (const auto errors = host::output_errors(host::paths_of(*files), outputs); !errors.empty())
-        return host::report_errors(errors);
-    Result<std::vector<scenarios::Scenario>> loaded = host::load_scenarios(*files, options.setup);
-    if (!loaded) return host::report_errors(loaded.errors());
-    options.scenarios = std::move(*loaded);
-    if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
+        return report_errors(errors);
+    Result<std::vector<scenarios::Scenario>> loaded = host::load_scenarios(
+        *files, campaign::setup_overrides(options.simulation.saved), console());
+    if (!loaded) return report_errors(loaded.errors());
+
+    if (const auto code = choose_raft(parsed, options, *loaded)) return *code;
     host::catch_interrupts();
-    return run_scenarios(options);
+    return run_scenarios({.simulation = options.simulation,
+                          .digest = options.digest,
+                          .scenarios = std::move(*loaded),
+                          .seeds = seeds,
+                          .trace_file = text_of(parsed, "trace"),
+                          .html_file = text_of(parsed, "html"),
+                          .out_folder = text_of(parsed, "out"),
+                          .explain = parsed.has("explain"),
+                          .quiet = parsed.has("quiet")});
 }
 
 }  // namespace whitewater::tools

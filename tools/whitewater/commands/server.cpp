@@ -5,8 +5,8 @@
 #include <cstring>
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -19,7 +19,7 @@ int server_command(const Words& words) {
     for (std::string& word : all) arguments.push_back(word.data());
     arguments.push_back(nullptr);
     execv(arguments.front(), arguments.data());
-    return host::report_errors({about(
+    return report_errors({about(
         all.front(), fmt::format("cannot start this program, which '{}' needs: {}; install the "
                                  "Debian package, or build it with tools/cluster",
                                  words.front(), std::strerror(errno)))});

@@ -3,13 +3,13 @@
 
 #include <utility>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
@@ -57,20 +57,20 @@ int show_command(const Words& words) {
         "chain and what each event changed.\n"};
     if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return host::report_errors(lacking);
+        return report_errors(lacking);
     ShowOptions options;
     // --to is an older name of --until.
     if (const auto to = parsed.options.find("to"); to != parsed.options.end())
         parsed.options.insert({"until", to->second});
     std::vector<Diagnostic> errors = read_filter_options(parsed.options, options);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return host::report_errors(errors);
-    if (options.width == 0) options.wrap = host::terminal_width();
+    if (!errors.empty()) return report_errors(errors);
+    if (options.width == 0) options.wrap = terminal_width();
     options.has_colors = has_colors(1);
     int code = 0;
     for (const std::string& file : parsed.files) {
         const std::vector<Diagnostic> problems = show_one(file, options);
-        if (!problems.empty()) code = host::report_errors(problems);
+        if (!problems.empty()) code = report_errors(problems);
     }
     return code;
 }

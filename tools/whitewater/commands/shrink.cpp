@@ -3,7 +3,6 @@
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/library.hpp"
 #include "scenarios/host/outputs.hpp"
@@ -13,6 +12,7 @@
 #include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/replay/to_shrink.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -81,7 +81,7 @@ class Shrink {
         const scenarios::SavedVerdict& saved = file.saved;
         return shrunk.finding.is_stored_as(saved.finding.id) &&
                saved.raft.empty() == options_.raft().empty() &&
-               saved.raft_flags == options_.terms.flags() && saved.options == options_;
+               saved.raft_flags == options_.terms.flags() && saved.options == options_.saved;
     }
 
     void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
@@ -105,8 +105,8 @@ class Shrink {
     void write(const Shrunk& shrunk) {
         const std::string text = writer_.text_of(shrunk);
         if (output_.empty())
-            print_lines(host::with_wrapped_comment(text, host::terminal_width()));
-        else if (!host::write_file(output_, text))
+            print_lines(with_wrapped_comment(text, terminal_width()));
+        else if (!write_output(output_, text))
             return;
         flush_output();
         if (host::is_interrupted())
@@ -136,9 +136,9 @@ po::options_description shrink_options() {
     po::options_description options("options");
     options.add_options()("output,o", text_value("FILE"),
                           "write the scenario to this file (default: standard output)");
-    campaign::add_seed_options(options);
+    add_seed_options(options);
     add_project_options(options);
-    campaign::add_simulation_options(options);
+    add_simulation_options(options);
     return options;
 }
 
@@ -152,33 +152,35 @@ int shrink_command(const Words& words) {
         "failure folder, the trace of a failed run, or a scenario, in which case the first failing "
         "seed is used. The result lists each fault and each operation on its own line. Without "
         "--output, a failure folder is updated with the result and a new REPORT.md.\n" +
-            std::string(host::about_names)};
+            std::string(about_names)};
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 
-    campaign::SimulationOptions options;
+    CommandOptions options;
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    const std::optional<campaign::Seeds> seeds = campaign::seeds_given(parsed.options, errors);
+    const std::optional<campaign::Seeds> seeds = seeds_given(parsed, errors);
     if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "shrink one failure at a time"));
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     const std::string output = text_of(parsed, "output");
     if (!output.empty())
         if (const auto clashes =
                 host::output_errors(scenarios::FailureFolder(parsed.files.front()).originals(),
-                                    host::outputs_given(parsed, {"output"}));
+                                    outputs_given(parsed, {"output"}));
             !clashes.empty())
-            return host::report_errors(clashes);
-    Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
-    if (!file) return host::report_errors(file.errors());
+            return report_errors(clashes);
+    Result<FailureFile> file = read_failure(
+        parsed.files.front(), campaign::setup_overrides(options.simulation.saved), seeds);
+    if (!file) return report_errors(file.errors());
     std::vector<scenarios::Scenario> runnable{file->scenario};
     if (const auto error = campaign::error_for_property(file->saved, file->folder))
-        return host::report_errors({*error});
-    if (const auto error = adopt_options(parsed, *file, options))
-        return host::report_errors({*error});
+        return report_errors({*error});
+    if (const auto adopted = adopt_options(parsed, *file, options); !adopted)
+        return report_errors(adopted.errors());
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
-    if (runnable.empty()) return campaign::report_nothing_applicable(options);
+    if (runnable.empty())
+        return campaign::report_nothing_applicable(options.simulation, options.digest);
     file->scenario = std::move(runnable.front());
     host::catch_interrupts();
-    return Shrink(options, output).run(*file);
+    return Shrink(options.simulation, output).run(*file);
 }
 
 }  // namespace whitewater::tools

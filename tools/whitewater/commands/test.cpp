@@ -1,9 +1,9 @@
 // whitewater test: tests the Raft of a project, and fails only for what is new.
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/options/command_options.hpp"
 #include "tools/whitewater/project/test/test_result.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -36,7 +36,7 @@ po::options_description test_options() {
     add("resume", text_value("DIR"), "resume the test in this folder, or start one there");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
-    campaign::add_simulation_options(options);
+    add_simulation_options(options);
     return options;
 }
 
@@ -72,8 +72,7 @@ std::string folder_of_results(const Parsed& parsed) {
     const fs::path folder = campaign::CampaignFolder::create_numbered();
     const fs::path ignore = folder.parent_path() / ".gitignore";
     std::error_code ignored;
-    if (fs::exists(folder, ignored) && !fs::exists(ignore, ignored))
-        host::write_file(ignore, "*\n");
+    if (fs::exists(folder, ignored) && !fs::exists(ignore, ignored)) write_output(ignore, "*\n");
     return folder;
 }
 
@@ -85,7 +84,7 @@ std::vector<Diagnostic> resume(const Parsed& parsed, const campaign::CampaignFol
     const bool is_chosen = parsed.has("seeds") || parsed.has("for") || parsed.has("profile");
     if (!is_chosen) plan.search.lasting.reset();
     if (!is_chosen || plan.has_fresh_seeds) plan.search.seeds.reset();
-    const campaign::VerdictOptions options = plan.search.options;
+    const scenarios::SavedOptions options = plan.search.options;
     std::vector<Diagnostic> errors = folder.complete(plan.search);
     if (errors.empty() && plan.search.options != options)
         errors.push_back(about(folder.path(), "this test had further options; pass them again"));
@@ -118,10 +117,9 @@ int test_command(const std::vector<std::string>& words) {
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
     const bool resumes = parsed.has("resume");
     if (resumes && parsed.has("out") && text_of(parsed, "out") != text_of(parsed, "resume"))
-        return host::report_errors(
-            {about("--out", "a test stays in the folder that --resume names")});
+        return report_errors({about("--out", "a test stays in the folder that --resume names")});
     Result<scenarios::Project> project = campaign::project_here();
-    if (!project) return host::report_errors(project.errors());
+    if (!project) return report_errors(project.errors());
     // The project's file has its bare name only if it is in the working directory.
     const bool is_elsewhere = project->file != scenarios::project_file;
     if (is_elsewhere) enter_project(*project, parsed);
@@ -138,15 +136,15 @@ int test_command(const std::vector<std::string>& words) {
     const bool is_of_explore =
         campaign::CampaignFolder(results, campaign::CampaignFolder::Owner::explore).has_plan();
     if (is_of_explore || has_foreign_files(results))
-        return host::report_errors({about(folder.path(), "this folder is in use; name a new one")});
+        return report_errors({about(folder.path(), "this folder is in use; name a new one")});
     if (const auto code = folder.lock()) return *code;
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
-        return host::report_errors(errors);
+        return report_errors(errors);
     if (!resumes) {
         folder.forget_results();
         folder.forget_plan();
     } else if (const auto errors = resume(parsed, folder, plan); !errors.empty()) {
-        return host::report_errors(errors);
+        return report_errors(errors);
     }
     host::catch_interrupts();
     return run_test(plan, folder);

@@ -10,7 +10,6 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/language/parse/suggest.hpp"
@@ -142,10 +141,10 @@ Result<void> write_format(const sim::Trace& trace, const TraceCommandOptions& op
 
 int write_one(const TraceCommandOptions& options) {
     const Result<sim::Trace> trace = host::load_trace(options.file);
-    if (!trace) return host::report_errors(trace.errors());
+    if (!trace) return report_errors(trace.errors());
     if (auto errors = scenarios::filter_errors(*trace, options.filter, options.file);
         !errors.empty())
-        return host::report_errors(errors);
+        return report_errors(errors);
     const bool is_printed = options.output.empty();
     std::optional<host::FileWriter> file;
     if (!is_printed) file.emplace(options.output);
@@ -154,7 +153,7 @@ int write_one(const TraceCommandOptions& options) {
         *trace, options,
         [&](std::string_view text) { is_printed ? options.format.print(text) : file->write(text); },
         remark);
-    if (!written) return host::report_errors(written.errors());
+    if (!written) return report_errors(written.errors());
     if (file) {
         if (const std::string problem = file->commit(); !problem.empty()) {
             print_unwritten(problem);
@@ -183,12 +182,12 @@ int trace_command(const Words& words) {
         "'whitewater trace merge' builds a trace from the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return host::report_errors(lacking);
+        return report_errors(lacking);
     TraceCommandOptions options;
     const std::vector<Diagnostic> errors = read_options(parsed, options);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     if (options.format.name == "binary" && options.output.empty() && isatty(STDOUT_FILENO) != 0)
-        return host::report_errors(
+        return report_errors(
             {about("--output", "a terminal cannot show a binary trace; name a file")});
     return write_one(options);
 }

@@ -31,7 +31,7 @@ Result<Words> journals_in(const Words& paths) {
             names.push_back(path);
             continue;
         }
-        const Result<Words> journals = host::files_below(path, ".journal");
+        const Result<Words> journals = host::files_below(path, ".journal", console());
         if (!journals) return journals.errors();
         names.append_range(*journals);
         if (journals->empty())
@@ -99,20 +99,20 @@ int trace_merge_command(const Words& words) {
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const Result<Words> names = journals_in(parsed.files);
-    if (!names) return host::report_errors(names.errors());
+    if (!names) return report_errors(names.errors());
     const std::string output = text_of(parsed, "output");
     const host::NameSource source = parsed.options.at("output").defaulted()
                                         ? host::NameSource::derived
                                         : host::NameSource::given;
     const std::vector<Diagnostic> clashes =
         host::output_errors(*names, {{"--output", output, host::FileKind::trace, source}});
-    if (!clashes.empty()) return host::report_errors(clashes);
+    if (!clashes.empty()) return report_errors(clashes);
 
     const Result<importers::MergedTrace> merged = merge_files(*names);
-    if (!merged) return host::report_errors(merged.errors());
+    if (!merged) return report_errors(merged.errors());
     const sim::Trace& trace = merged->trace;
     for (const std::string& remark : merged->remarks) print_err("note: {}\n", remark);
-    if (host::write_file(output, as_text(sim::to_binary(trace))))
+    if (write_output(output, as_text(sim::to_binary(trace))))
         print_out(
             "wrote {0}: {1} events from {2} journals\n"
             "check it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",

@@ -5,7 +5,6 @@
 
 #include "scenarios/campaign/pages/replay_page.hpp"
 #include "scenarios/campaign/save/fault_experiments.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
@@ -43,16 +42,16 @@ host::OutputFile page_for(const Parsed& parsed, const std::string& input) {
 void write_page(const std::string& text, const std::string& page) {
     if (page == "-")
         print_bytes(text);
-    else if (host::write_file(page, text))
+    else if (write_output(page, text))
         print_out("wrote {}; open it in a browser\n", page);
 }
 
 int view_one(const std::string& file, const std::string& page) {
     const Result<sim::Trace> trace = host::load_trace(file);
-    if (!trace) return host::report_errors(trace.errors());
+    if (!trace) return report_errors(trace.errors());
     const Result<scenarios::Judgement> judged =
         scenarios::judge(*trace, file, scenarios::ExplainMode::with_explanation);
-    if (!judged) return host::report_errors(judged.errors());
+    if (!judged) return report_errors(judged.errors());
     report_refuted_steps(judged->explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
     scenarios::ReplayReport report = scenarios::report_of(
@@ -74,12 +73,12 @@ bool names_run(const Parsed& parsed) {
 // Runs a scenario and writes its page. Returns 0 if the page was written, even if the run failed.
 int view_run(Parsed parsed) {
     if (parsed.files.size() > 1)
-        return host::report_errors({about("FILE", "view one scenario at a time")});
+        return report_errors({about("FILE", "view one scenario at a time")});
     const std::string name =
         parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
     const host::OutputFile output = page_for(parsed, name);
     if (const auto errors = host::output_errors(parsed.files, {output}); !errors.empty())
-        return host::report_errors(errors);
+        return report_errors(errors);
     const std::string& page = output.name;
     parsed.options.try_emplace("html", page, false);
     prefer_project(parsed);
@@ -101,7 +100,7 @@ int view_command(const Words& words) {
     po::options_description of_runs("options for a scenario");
     add_verbose_option(of_runs);
     add_project_options(of_runs);
-    campaign::add_simulation_options(of_runs);
+    add_simulation_options(of_runs);
     options.add(of_runs);
     Parsed parsed;
     const Help help{"usage: whitewater view [OPTION]... [FILE]...",
@@ -114,14 +113,13 @@ int view_command(const Words& words) {
     if (names_run(parsed)) return view_run(parsed);
     for (const auto& each : of_runs.options())
         if (parsed.options.contains(each->long_name()))
-            return host::report_errors(
-                {about("--" + each->long_name(), "needs a scenario or --seed")});
+            return report_errors({about("--" + each->long_name(), "needs a scenario or --seed")});
     const Words named = parsed.files;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return host::report_errors(lacking);
+        return report_errors(lacking);
     const bool is_named = parsed.has("output");
     if (is_named && parsed.files.size() > 1)
-        return host::report_errors(
+        return report_errors(
             {about("--output",
                    "one page holds only one trace; leave out --output to write a page per trace")});
     std::vector<host::OutputFile> pages;
@@ -133,12 +131,11 @@ int view_command(const Words& words) {
             if (std::filesystem::exists(file, none) &&
                 !std::filesystem::is_regular_file(file, none) &&
                 !std::filesystem::is_directory(file, none))
-                return host::report_errors(
-                    {about(file, "not a regular file, so name the page with -o")});
+                return report_errors({about(file, "not a regular file, so name the page with -o")});
             pages.push_back(page_for(parsed, file));
         }
     const auto errors = host::output_errors(parsed.files, pages, host::Dash::is_standard_output);
-    if (!errors.empty()) return host::report_errors(errors);
+    if (!errors.empty()) return report_errors(errors);
     if (parsed.files.empty()) write_page(campaign::replay_page({}, {}), pages.front().name);
     int worst = 0;
     for (std::size_t i = 0; i < parsed.files.size(); ++i) {

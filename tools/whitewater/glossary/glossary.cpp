@@ -24,6 +24,7 @@
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/excuses.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -108,7 +109,7 @@ struct InstalledScenario {
 
 std::vector<InstalledScenario> installed_scenarios(const std::string& folder) {
     std::vector<InstalledScenario> found;
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({folder});
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({folder}, console());
     if (!files) return found;
     for (const host::ScenarioFile& file : *files) {
         const Result<std::string> text = host::read_scenario_text(file);

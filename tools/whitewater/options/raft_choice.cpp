@@ -44,9 +44,8 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
 Result<std::shared_ptr<rafts::Guest>> named_guest(const Parsed& parsed, rafts::Guest::Terms terms,
                                                   const std::string& directory) {
     if (const std::string name = text_of(parsed, "raft"); rafts::names_library(name))
-        return rafts::Guest::build(name, campaign::build_request_of(parsed), terms);
-    if (const std::optional<Diagnostic> error = campaign::option_without_library(parsed))
-        return *error;
+        return rafts::Guest::build(name, build_request_of(parsed), terms, console());
+    if (const auto refused = refuse_options_of_library(parsed); !refused) return refused.errors();
     if (parsed.has("raft")) return rafts::Guest::open(text_of(parsed, "raft"), terms);
     if (parsed.has("raft-command"))
         return rafts::Guest::start(text_of(parsed, "raft-command"), terms, directory);
@@ -54,11 +53,12 @@ Result<std::shared_ptr<rafts::Guest>> named_guest(const Parsed& parsed, rafts::G
     return std::shared_ptr<rafts::Guest>();
 }
 
-std::vector<Diagnostic> open_named_raft(const Parsed& parsed, campaign::SimulationOptions& options,
-                                        const std::string& directory = ".") {
-    Result<std::shared_ptr<rafts::Guest>> guest = named_guest(parsed, options.terms, directory);
+Result<void> open_named_raft(const Parsed& parsed, CommandOptions& options,
+                             const std::string& directory = ".") {
+    Result<std::shared_ptr<rafts::Guest>> guest =
+        named_guest(parsed, options.simulation.terms, directory);
     if (!guest) return guest.errors();
-    options.guest = std::move(*guest);
+    options.simulation.guest = std::move(*guest);
     return {};
 }
 
@@ -76,10 +76,9 @@ bool spells_out_raft_of(const Project& project, const Parsed& parsed) {
 }
 
 bool plants_bug(const Parsed& parsed) {
-    if (!parsed.has("set")) return false;
-    const auto& settings = parsed.options["set"].as<std::vector<std::string>>();
-    return std::ranges::any_of(
-        settings, [](const std::string& setting) { return setting.starts_with("mutation"); });
+    return std::ranges::any_of(texts_of(parsed, "set"), [](const std::string& setting) {
+        return setting.starts_with("mutation");
+    });
 }
 
 // Returns true if the command repeats a failure or continues a search. The project's options may
@@ -98,7 +97,7 @@ bool names_saved_run(const Parsed& parsed) {
 std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const Parsed& parsed) {
     const std::vector<std::string> inputs{project.file, raft_of(project).file};
     for (const host::OutputFile& output :
-         host::outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
+         outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
         if (auto errors = host::output_errors(inputs, {output}, host::Dash::is_standard_output);
             !errors.empty())
             return errors;
@@ -145,64 +144,61 @@ void add_project_options(boost::program_options::options_description& options) {
 }
 
 void prefer_project(Parsed& parsed) {
-    if (campaign::names_raft(parsed) && !parsed.has("no-project") && scenarios::find_project())
+    if (names_raft(parsed) && !parsed.has("no-project") && scenarios::find_project())
         parsed.options.try_emplace("project");
 }
 
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed,
-                                                 campaign::SimulationOptions& options) {
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, CommandOptions& options) {
     const bool insists = parsed.has("project");
     if (insists && parsed.has("no-project"))
         return {about("--project", "cannot be combined with --no-project")};
-    if (!insists && (parsed.has("no-project") || campaign::names_raft(parsed)))
-        return campaign::read_simulation_options(parsed, options);
+    if (!insists && (parsed.has("no-project") || names_raft(parsed)))
+        return read_simulation_options(parsed, options);
     if (!insists && !scenarios::find_project()) {
         if (const auto error = scenario_of_other_project(parsed)) return {*error};
         if (const auto error = project_around_repository(parsed)) return {*error};
-        return campaign::read_simulation_options(parsed, options);
+        return read_simulation_options(parsed, options);
     }
     const Result<Project> found = campaign::project_here();
     if (!found) return found.errors();
     const Project& project = *found;
     if (!insists && plants_bug(parsed) && !raft_of(project).is_empty())
-        return campaign::read_simulation_options(parsed, options);
+        return read_simulation_options(parsed, options);
     if (auto errors = errors_in_outputs_beside(project, parsed); !errors.empty()) return errors;
     options.project = std::make_shared<const Project>(project);
-    if (names_saved_run(parsed)) return campaign::read_simulation_options(parsed, options);
+    if (names_saved_run(parsed)) return read_simulation_options(parsed, options);
     // The project's `set` is meant for random scenarios. It comes first, so the command line wins.
     for (const ProjectValue& setting : project.settings)
-        if (parsed.files.empty()) options.add_settings({setting.text});
+        if (parsed.files.empty()) options.simulation.saved.settings.push_back(setting.text);
     return read_options_over_project(project, parsed, options);
 }
 
 std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,
-                                                  campaign::SimulationOptions& options) {
+                                                  CommandOptions& options) {
     if (plants_bug(parsed) && !raft_of(project).is_empty())
         return {about("--set",
                       "only Whitewater's own Raft has mutations, and this tests the project's")};
     supply_option(parsed, "fail-on", project.fail_on.text);
     for (const auto& [name, value] : project.options)
-        options.add_settings({fmt::format("option {}={}", name, value.text)});
-    std::vector<Diagnostic> errors = campaign::read_simulation_options(parsed, options);
+        options.simulation.saved.settings.push_back(fmt::format("option {}={}", name, value.text));
+    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
     for (const Project::Known& known : project.known)
-        if (known.id) options.known.insert(known.id.text);
+        if (known.id) options.simulation.saved.known.insert(known.id.text);
     return errors;
 }
 
 bool uses_raft_of_project(const Parsed& parsed) {
-    return !campaign::names_raft(parsed) && !parsed.has("raft-source") &&
-           !parsed.has("raft-version");
+    return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
 // Runs the project's `build`, and opens its Raft, as if the command line named it. Another Raft on
 // the command line replaces the project's, and skips the build. --raft-source and --raft-version
 // replace only the library's version. If the file has chosen all of it, an error names its line.
-std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
-                                     campaign::SimulationOptions& options) {
-    if (!campaign::names_raft(parsed) || spells_out_raft_of(project, parsed))
-        if (const auto done = campaign::build_project(project); !done) return done.errors();
-    if (campaign::names_raft(parsed)) return open_named_raft(parsed, options);
-    if (const auto error = lack_of_raft_in(project); error && !plants_bug(parsed)) return {*error};
+Result<void> open_raft_of(const Project& project, Parsed parsed, CommandOptions& options) {
+    if (!names_raft(parsed) || spells_out_raft_of(project, parsed))
+        if (const auto done = campaign::build_project(project, console()); !done) return done;
+    if (names_raft(parsed)) return open_named_raft(parsed, options);
+    if (const auto error = lack_of_raft_in(project); error && !plants_bug(parsed)) return *error;
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
     // `parsed` is a copy, so the caller can still tell what the user has typed.
@@ -212,65 +208,80 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
         supply_option(parsed, "raft-source", source.checkout);
         supply_option(parsed, "raft-version", source.version);
     }
-    std::vector<Diagnostic> errors = open_named_raft(parsed, options, project.path_of("."));
-    if (errors.empty() || !is_chosen_by_file) return errors;
-    return {in_file(project, errors[0])};
+    Result<void> opened = open_named_raft(parsed, options, project.path_of("."));
+    if (opened || !is_chosen_by_file) return opened;
+    return in_file(project, opened.errors().front());
 }
 
-std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed,
-                                         campaign::SimulationOptions& options) {
+Result<void> open_chosen_raft(const Parsed& parsed, CommandOptions& options) {
     if (std::exchange(options.has_opened_raft, true)) return {};
     if (options.project != nullptr) {
-        std::vector<Diagnostic> errors = open_raft_of(*options.project, parsed, options);
-        if (!errors.empty()) return errors;
-        return mistakes_in(*options.project, /*kept=*/{}, campaign::run_options(options).guest);
+        if (auto opened = open_raft_of(*options.project, parsed, options); !opened) return opened;
+        const std::vector<Diagnostic> mistakes =
+            mistakes_in(*options.project, /*kept=*/{}, run_options(options.simulation).guest);
+        return mistakes.empty() ? Result<void>() : mistakes;
     }
-    if (campaign::names_raft(parsed) && !parsed.has("no-project"))
+    if (names_raft(parsed) && !parsed.has("no-project"))
         if (const Result<Project> project = campaign::project_here())
             return open_raft_of(*project, parsed, options);
     return open_named_raft(parsed, options);
 }
 
-std::optional<int> choose_raft(const Parsed& parsed, campaign::SimulationOptions& options,
+Result<void> add_old_version(CommandOptions& options, const std::string& directory) {
+    campaign::SimulationOptions& simulation = options.simulation;
+    if (options.upgrade_from.empty() || (simulation.guest && simulation.guest->has_old_version()))
+        return {};
+    const auto guest =
+        campaign::guest_upgraded_from(options.upgrade_from, simulation, console(), directory);
+    if (!guest) return guest.errors();
+    simulation.guest = *guest;
+    simulation.upgrade_notes = campaign::notes_on_untested_changes(**guest);
+    return {};
+}
+
+std::optional<int> choose_raft(const Parsed& parsed, CommandOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    if (const auto errors = open_chosen_raft(parsed, options); !errors.empty())
-        return host::report_errors(errors);
-    if (const auto errors = campaign::add_old_version(options); !errors.empty())
-        return host::report_errors(errors);
+    if (const auto opened = open_chosen_raft(parsed, options); !opened)
+        return report_errors(opened.errors());
+    if (const auto added = add_old_version(options); !added) return report_errors(added.errors());
     note_chosen_raft(parsed, options);
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
     if (const Result<Project> project = campaign::project_here();
         project && !raft_of(*project).is_empty()) {
-        const rafts::Guest* guest = options.guest.get();
-        options.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
+        const rafts::Guest* guest = options.simulation.guest.get();
+        options.digest.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
         if (guest == nullptr || !campaign::is_raft_of(*project, guest->source()))
-            options.ending += ", NOT the project's";
+            options.digest.ending += ", NOT the project's";
     }
-    return campaign::fit_to_raft(options, scenarios);
+    const Result<void> fitted =
+        fit_to_raft(options.simulation, scenarios, options.failure_saved_by, console());
+    return fitted ? std::nullopt : std::optional(report_errors(fitted.errors()));
 }
 
 // The project's Raft needs no name, which also keeps a command right in another clone. Inside a
 // project, our own Raft needs one.
-void note_chosen_raft(const Parsed& parsed, campaign::SimulationOptions& options) {
+void note_chosen_raft(const Parsed& parsed, CommandOptions& options) {
     const Result<Project> project = campaign::project_here();
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
-    if (options.guest == nullptr) {
-        if (project && !is_by_project) options.raft_option = " --no-project";
+    campaign::SimulationOptions& simulation = options.simulation;
+    simulation.ignores_project = options.project == nullptr && scenarios::find_project();
+    if (simulation.guest == nullptr) {
+        if (project && !is_by_project) simulation.raft_option = " --no-project";
         return;
     }
-    const scenarios::RaftSource& source = options.guest->source();
+    const scenarios::RaftSource& source = simulation.guest->source();
     // `cargo test` names a copy of the project's Raft, which may not last. is_raft_of() lets any
     // version pass for a missing one, but a seed needs the very version.
     const bool is_copy = options.project != nullptr &&
                          campaign::is_raft_of(*options.project, source) &&
                          raft_of(*options.project).version == source.version;
     if (is_by_project)
-        options.raft_option = upgrade_words(source);
+        simulation.raft_option = upgrade_words(source);
     else if (is_copy)
-        options.raft_option = " --project" + upgrade_words(source);
+        simulation.raft_option = " --project" + upgrade_words(source);
     else
-        options.raft_option = " " + raft_words(source);
-    for (const std::string& flag : options.terms.flags()) options.raft_option += " " + flag;
+        simulation.raft_option = " " + raft_words(source);
+    for (const std::string& flag : simulation.terms.flags()) simulation.raft_option += " " + flag;
 }
 
 // Skips untracked files, which include our own output, unless they are Python sources.
@@ -284,9 +295,10 @@ std::string hash_of_tracked_files(const std::filesystem::path& folder) {
 }
 
 // The adapter's hash covers neither the modules nor the shared libraries that it loads.
-void note_sources(const Parsed& parsed, campaign::SimulationOptions& options) {
-    if (options.guest && options.project && uses_raft_of_project(parsed))
-        options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
+void note_sources(const Parsed& parsed, CommandOptions& options) {
+    if (options.simulation.guest && options.project && uses_raft_of_project(parsed))
+        options.simulation.sources_of_program =
+            hash_of_tracked_files(options.project->path_of("."));
 }
 
 // names_library() rules out a shared object whose file name only begins with '@'.

@@ -11,7 +11,6 @@
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/run_files.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "tools/whitewater/replay/replay.hpp"
@@ -87,17 +86,18 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 // Runs the failure twice. The first run, in a worker, records all calls to the Raft, and chooses
 // the one to stop at: that of `event`, or else the one that the explanation blames. The second run
 // is in this process, where a debugger can follow it, and pauses before that call.
-int debug_failure(const campaign::RunCommandOptions& options, std::optional<sim::Seq> event) {
+int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
-    RecordedRun recorded{scenario, campaign::result_in_new_process(scenario, options)};
+    RecordedRun recorded{scenario, campaign::result_in_new_process(scenario, options.simulation)};
     // There is no trace after Ctrl-C, or if the first event has ended the process.
-    const bool has_trace = !campaign::record_with_calls(recorded, campaign::run_options(options))
-                                .value_or(Bytes())
-                                .empty();
+    const bool has_trace =
+        !campaign::record_with_calls(recorded, campaign::run_options(options.simulation))
+             .value_or(Bytes())
+             .empty();
     if (has_trace) recorded.explanation = campaign::explanation_of(recorded.trace);
     if (recorded.recording_error) return campaign::report_internal_error(*recorded.recording_error);
     if (event && (*event == 0 || *event > recorded.trace.records.size()))
-        return host::report_errors(
+        return report_errors(
             {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
                                             recorded.trace.records.size()))});
     const bool has_failed = !recorded.result.findings.empty();
@@ -107,7 +107,7 @@ int debug_failure(const campaign::RunCommandOptions& options, std::optional<sim:
     else if (has_failed)
         stop = call_of_cause(recorded);
     if (event && !stop)
-        return host::report_errors(
+        return report_errors(
             {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
     // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
@@ -115,22 +115,23 @@ int debug_failure(const campaign::RunCommandOptions& options, std::optional<sim:
     if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
 
     sim::Trace trace;  // CallTap needs one
-    scenarios::RunOptions options_here = campaign::run_options(options);
+    scenarios::RunOptions options_here = campaign::run_options(options.simulation);
     options_here.trace = &trace;
     std::size_t calls_seen = 0;
     const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
         if (calls_seen++ != stop) return;  // without a `stop`, the run never pauses
         announce_stop(recorded, call, *event);
-        stop_for_debugger(options.guest.get());
+        stop_for_debugger(options.simulation.guest.get());
     });
     const scenarios::RunResult result = run_here(scenario, options_here);
-    const std::string command =
-        campaign::command_to_run(options, scenario.source.file, {result.seed, result.seed});
+    const std::string command = campaign::command_to_run(options.simulation, scenario.source.file,
+                                                         {result.seed, result.seed});
     if (result.findings.empty())
         print_wrapped(headline(scenario, result) + "\n");
     else
         campaign::RunFiles(options).print_failure(
-            0, options.verbose ? result : campaign::without_verbose_details(result), command);
+            0, options.digest.verbose ? result : campaign::without_verbose_details(result),
+            command);
     return exit_code(result.verdict);
 }
 

@@ -8,7 +8,6 @@
 #include <filesystem>
 
 #include "scenarios/campaign/versions/base.hpp"
-#include "scenarios/campaign/versions/old_version.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
@@ -53,22 +52,21 @@ Diagnostic other_raft_error(const FailureFile& file) {
 
 // Opens the project's Raft, unless the failure is clearly another one's. A pass would then suggest
 // that the other Raft is fixed.
-std::vector<Diagnostic> open_project_for(const FailureFile& file, Parsed parsed,
-                                         campaign::SimulationOptions& options) {
+Result<void> open_project_for(const FailureFile& file, Parsed parsed, CommandOptions& options) {
     if (parsed.has("project")) return open_chosen_raft(parsed, options);
     // A trace, or the folder of a kit's unit test, has only the name of its Raft.
     const bool has_source = !file.saved.source.is_empty();
     if (has_source ? !names_raft_of(*options.project, file)
                    : file.saved.raft.empty() != raft_of(*options.project).is_empty())
-        return {other_raft_error(file)};
+        return other_raft_error(file);
     // A project that names no version of its library gets the default, which may have moved on.
     const RaftSource own = raft_of(*options.project);
     if (is_bundled_release(own) && own.version.empty() && uses_raft_of_project(parsed) &&
         !file.saved.source.version.empty())
         parsed.options.try_emplace("raft-version", file.saved.source.version, false);
-    if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
-    if (!has_source && !campaign::has_same_name(file.saved.raft, options.raft()))
-        return {other_raft_error(file)};
+    if (auto opened = open_chosen_raft(parsed, options); !opened) return opened;
+    if (!has_source && !campaign::has_same_name(file.saved.raft, options.simulation.raft()))
+        return other_raft_error(file);
     return {};
 }
 
@@ -87,8 +85,8 @@ bool vouches_for(const Project& project, const fs::path& old_version, const Fail
 
 // Puts the old version that the folder names beside the Raft, unless the command line names one. A
 // release, or a revision of the user's own repository, is no stranger's code, but a path may be.
-std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
-                                              campaign::SimulationOptions& options) {
+Result<void> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
+                                   CommandOptions& options) {
     const std::string& name = file.saved.source.upgrade_from;
     if (name.empty() || !mixes_versions(file.scenario)) return {};
     const Result<std::string> found = campaign::directory_of(file.saved, file.folder);
@@ -98,35 +96,35 @@ std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Par
         const bool is_there = fs::exists(directory / name, ignored);
         options.upgrade_from = is_there ? (directory / name).lexically_normal().string() : name;
         const bool may_run =
-            !campaign::names_raft(parsed) &&
+            !names_raft(parsed) &&
             (trusts_folders() ||
              (options.project && vouches_for(*options.project, options.upgrade_from, file)));
         if (!may_run && fs::exists(options.upgrade_from, ignored))
-            return {about(file.folder,
-                          "this folder names an old version; to run it, add "
-                          "--upgrade-from " +
-                              shell_word(options.upgrade_from))};
+            return about(file.folder,
+                         "this folder names an old version; to run it, add "
+                         "--upgrade-from " +
+                             shell_word(options.upgrade_from));
         print_err("using the folder's old version: {}\n", options.upgrade_from);
     }
-    if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
+    if (auto opened = open_chosen_raft(parsed, options); !opened) return opened;
     // The project in `directory` would build the old version with its own command.
-    return campaign::add_old_version(options, trusts_folders() ? directory : ".");
+    return add_old_version(options, trusts_folders() ? directory : ".");
 }
 
 }  // namespace
 
-std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& parsed,
-                                      campaign::SimulationOptions& options) {
+Result<void> open_raft_for(const FailureFile& file, const Parsed& parsed, CommandOptions& options) {
     if (path_of_failure(file).empty()) return {};  // a scenario names no Raft
     if (mixes_versions(file.scenario)) rafts::Guest::keep_versions_apart();
-    if (!campaign::names_raft(parsed) && options.project != nullptr) {
-        if (auto errors = open_project_for(file, parsed, options); !errors.empty()) return errors;
-    } else if (!campaign::names_raft(parsed) && !file.saved.raft.empty()) {
+    if (!names_raft(parsed) && options.project != nullptr) {
+        if (auto opened = open_project_for(file, parsed, options); !opened) return opened;
+    } else if (!names_raft(parsed) && !file.saved.raft.empty()) {
         if (!rafts::names_library(file.saved.source.file))
-            if (const auto error = campaign::option_without_library(parsed)) return {*error};
-        const auto guest = open_saved_raft(file, campaign::build_request_of(parsed), options.terms);
+            if (auto refused = refuse_options_of_library(parsed); !refused) return refused;
+        const auto guest =
+            open_saved_raft(file, build_request_of(parsed), options.simulation.terms);
         if (!guest) return guest.errors();
-        options.guest = *guest;
+        options.simulation.guest = *guest;
         options.has_opened_raft = true;
     }
     return add_saved_old_version(file, parsed, options);
@@ -165,7 +163,7 @@ Result<std::shared_ptr<rafts::Guest>> open_saved_raft(const FailureFile& file,
                                               "project's; to run it{}, add {}",
                                               place, words));
     print_err("using the folder's Raft{}: {}\n", place, words);
-    return campaign::open_raft_at(source, terms, *directory);
+    return campaign::open_raft_at(source, terms, *directory, console());
 }
 
 }  // namespace whitewater::tools

@@ -11,8 +11,7 @@
 namespace whitewater::tools {
 
 // Opens the Raft for the failure, with the old version that it upgrades from, if any.
-std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& parsed,
-                                      campaign::SimulationOptions& options);
+Result<void> open_raft_for(const FailureFile& file, const Parsed& parsed, CommandOptions& options);
 
 // Returns true if the folder names the project's Raft, here or in another clone.
 bool names_raft_of(const scenarios::Project& project, const FailureFile& file);

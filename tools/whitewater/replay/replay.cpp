@@ -44,7 +44,7 @@ std::string name_with_exit(const std::string& id, const std::string& exit_path) 
 
 class Replay {
   public:
-    Replay(const FailureFile& found, const FailureFile& shrunk, campaign::RunCommandOptions options,
+    Replay(const FailureFile& found, const FailureFile& shrunk, RunCommandOptions options,
            ReplayedRaft raft)
         : failure_(found), shrunk_(shrunk), options_(std::move(options)), raft_(raft) {}
 
@@ -61,18 +61,19 @@ class Replay {
             const auto errors = is_shrunk
                                     ? print_drift(shrunk_, shown, result)
                                     : print_drift(failure_, options_.scenarios.front(), result);
-            if (!errors.empty()) return host::report_errors(errors);
+            if (!errors.empty()) return report_errors(errors);
             print_wrapped(remark_);
         }
-        const campaign::Plan plan = campaign::plan_of(options_, {shown});
+        const campaign::Plan plan = campaign::plan_of(options_.simulation, {shown});
         campaign::Summary summary(plan);
         if (host::is_interrupted()) {
             summary.note_early_end(Verdict::interrupted, "replay it again");
         } else {
             const campaign::Seeds seed{result.seed, result.seed};
-            std::string command = failure_.is_trace
-                                      ? campaign::command_to_replay(options_, failure_.trace_file)
-                                      : campaign::command_to_run(options_, shown.source.file, seed);
+            std::string command =
+                failure_.is_trace
+                    ? campaign::command_to_replay(options_.simulation, failure_.trace_file)
+                    : campaign::command_to_run(options_.simulation, shown.source.file, seed);
             if (failure_.saved.is_of_property()) command = printable(failure_.saved.test_command);
             show(shown, result, command);
             campaign::RunRecord record = campaign::record_of({result.seed}, {result});
@@ -84,7 +85,7 @@ class Replay {
         }
         campaign::Digest digest = summary.without_printed(summary.digest());
         digest.next = next_command_;
-        print_digest(digest, options_);
+        print_digest(digest, options_.digest);
         return summary.finish();
     }
 
@@ -97,21 +98,21 @@ class Replay {
         std::optional<RunResult> shrunk_result;
         // Without a shrunk run, `shrunk_` stands for the original, too.
         if (shrunk_.trace_file != failure_.trace_file)
-            shrunk_result = campaign::result_in_new_process(shrunk, options_);
+            shrunk_result = campaign::result_in_new_process(shrunk, options_.simulation);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step();
         if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
-            result = campaign::result_in_new_process(shown, options_);
+            result = campaign::result_in_new_process(shown, options_.simulation);
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
             if (seems_gone && !failure_.saved.finding.id.empty())
                 try_other_scenarios(shown, result);
             if (!has_saved_failure(result) && forget_undeclared()) {
-                result = campaign::result_in_new_process(shown, options_);
+                result = campaign::result_in_new_process(shown, options_.simulation);
                 if (shrunk_result)
-                    shrunk_result = campaign::result_in_new_process(shrunk, options_);
+                    shrunk_result = campaign::result_in_new_process(shrunk, options_.simulation);
             }
             if (is_gone_ && result.verdict == Verdict::vacuous) count_as_passed(result);
             if (!shrunk_result) return false;
@@ -134,7 +135,7 @@ class Replay {
 
     // We lack the test's code. But a run with the same fingerprint shows that code the same things.
     RunResult result_for_property(const Scenario& scenario) {
-        RunResult result = campaign::result_in_new_process(scenario, options_);
+        RunResult result = campaign::result_in_new_process(scenario, options_.simulation);
         if (was_interrupted(result)) return result;
         if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
             remark_ = "this run is identical to the one in which the test's property failed\n";
@@ -171,11 +172,12 @@ class Replay {
     // or that would set the verdict. Once the vote is fixed, the crash must count again. Returns
     // true if that changes the options. A delay stays known, because it counts only against a base.
     bool forget_undeclared() {
-        std::erase_if(options_.undeclared, [](const std::string& id) {
+        std::erase_if(options_.simulation.undeclared, [](const std::string& id) {
             return scenarios::finding_kind(id).is(scenarios::Family::calm);
         });
-        for (const std::string& id : options_.undeclared) options_.known.erase(id);
-        return !std::exchange(options_.undeclared, {}).empty();
+        for (const std::string& id : options_.simulation.undeclared)
+            options_.simulation.saved.known.erase(id);
+        return !std::exchange(options_.simulation.undeclared, {}).empty();
     }
 
     // After a fix, a step may have no effect, or a declared failure may end the run. Neither fails
@@ -210,7 +212,7 @@ class Replay {
         // that has only this failure.
         RunResult saved;
         saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.finding.id, "")};
-        ignore_known(saved, options_.known);
+        ignore_known(saved, options_.simulation.saved.known);
         return !saved.excused().empty();
     }
 
@@ -266,7 +268,7 @@ class Replay {
             }
             shown = forms[tried];
             result = other;
-            result.raft = options_.raft();
+            result.raft = options_.simulation.raft();
             return false;
         });
         if (has_saved_failure(result))
@@ -286,7 +288,7 @@ class Replay {
     void compare_with_failed_raft() {
         using scenarios::Attribution;
         const auto [attribution, evidence] =
-            verdict_on_other_raft(failure_, options_.scenarios.front(), options_);
+            verdict_on_other_raft(failure_, options_.scenarios.front(), options_.simulation);
         if (attribution == Attribution::is_new)
             remark_ =
                 printable_lines("only the folder's Raft has the failure\n  " + evidence + "\n");
@@ -308,7 +310,7 @@ class Replay {
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
         // RunFiles finds a scenario by its index, so make the chosen one number 0.
-        campaign::RunCommandOptions single_run = options_;
+        RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
         campaign::RunFiles files(single_run);
         files.print_needed_faults();
@@ -316,7 +318,8 @@ class Replay {
         if (failure_.saved.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = host::read_file(failure_.trace_file))
                 files.keep({result.seed, 0}, std::move(*trace));
-        RunResult printed = options_.verbose ? result : campaign::without_verbose_details(result);
+        RunResult printed =
+            options_.digest.verbose ? result : campaign::without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
         if (has_failed && result.findings.front().aliases.signature == failure_.saved.finding.id)
@@ -335,7 +338,8 @@ class Replay {
                 name_with_exit(result.findings[0].id, result.findings[0].crash.exit_path))));
         else if (is_another && !failure_.saved.finding.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.finding.id);
-        if (has_failed && options_.verbose && !options_.explain && !failure_.saved.is_of_property())
+        if (has_failed && options_.digest.verbose && !options_.explain &&
+            !failure_.saved.is_of_property())
             next_command_ = campaign::advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
@@ -348,12 +352,12 @@ class Replay {
 
     const FailureFile& failure_;
     const FailureFile& shrunk_;
-    campaign::RunCommandOptions options_;
+    RunCommandOptions options_;
     ReplayedRaft raft_;
     bool is_gone_ = false;
     std::optional<scenarios::Finding> objection_;  // why a run that passes settles nothing
     std::string remark_;  // says whether other scenarios or seeds still fail
-    campaign::PoolExecutor executor_{options_, [] {}};
+    campaign::PoolExecutor executor_{options_.simulation, [] {}};
     std::string next_command_;  // the command to suggest after a failure
 };
 
@@ -374,8 +378,8 @@ std::vector<Diagnostic> add_other_scenarios(const scenarios::FailureFolder& fold
     return {};
 }
 
-int replay(const FailureFile& found, const FailureFile& shrunk,
-           const campaign::RunCommandOptions& options, ReplayedRaft raft) {
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft) {
     return Replay(found, shrunk, options, raft).run();
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/whitewater/options/command_options.hpp"
 #include "tools/whitewater/replay/to_shrink.hpp"
 #include "tools/whitewater/run/run_scenarios.hpp"
 
@@ -21,13 +22,13 @@ enum class ReplayedRaft : std::uint8_t { of_failure, other };
 // Replays a failure, prints the result, and returns the exit code. `options.scenarios` begins with
 // the run as it was found, and ends with the shrunk one. It shows the shrunk run, unless only
 // another scenario still fails. If the failure was never shrunk, `shrunk` equals `found`.
-int replay(const FailureFile& found, const FailureFile& shrunk,
-           const campaign::RunCommandOptions& options, ReplayedRaft raft);
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft);
 
 // Runs the first of `options.scenarios`, and stops just before the call to the Raft in which the
 // event happens. Without an event, it takes the one that the failure's explanation blames. Prints
 // the result and returns the exit code, unless the Raft ends the process.
-int debug_failure(const campaign::RunCommandOptions& options, std::optional<sim::Seq> event);
+int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event);
 
 // Counts how many of the faults, client operations, and message deliveries of `recorded`, up to the
 // event `last`, also occur in `repeated`. Returns one or two lines: "decisions: 41 of 43 matched

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/input.hpp"
 #include "scenarios/host/library.hpp"
 #include "scenarios/language/hints/hints.hpp"
@@ -82,7 +81,7 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
                                  const std::optional<campaign::Seeds>& seeds) {
     if (std::error_code none; std::filesystem::is_directory(word, none))
         return read_from_folder(scenarios::FailureFolder(word), setup, seeds);
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({word});
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios({word}, console());
     if (!files) return files.errors();
     if (files->size() != 1) return about(word, "name one scenario at a time");
     const host::ScenarioFile& file = files->front();
@@ -96,7 +95,7 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
         for (const Diagnostic& warning : warnings_about(*parsed))
             if (!scenarios::FailureFolder(std::filesystem::path(file.path).parent_path())
                      .is_complete())
-                host::print_diagnostic(warning);
+                print_diagnostic(warning);
         failure.value().scenario = std::move(*parsed);
     } else {
         return parsed.errors();
@@ -127,21 +126,22 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
     return shrunk;
 }
 
-std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
-                                        campaign::SimulationOptions& options) {
-    options.terms.add(file.saved.raft_flags);
+Result<void> adopt_options(const Parsed& parsed, const FailureFile& file, CommandOptions& options) {
+    options.simulation.terms.add(file.saved.raft_flags);
     options.failure_saved_by = file.saved.saved_by;
-    if (const auto errors = open_raft_for(file, parsed, options); !errors.empty())
-        return errors.front();
+    if (const auto opened = open_raft_for(file, parsed, options); !opened)
+        return opened.errors().front();
     const scenarios::SavedOptions& saved = file.saved.options;
+    scenarios::SavedOptions& today = options.simulation.saved;
     for (const std::string& id : saved.known)
-        if (options.known.insert(id).second && file.saved.behind.contains(id))
-            options.undeclared.insert(id);
-    options.strict |= saved.strict;
-    options.fail_idle |= saved.fail_idle;
-    if (!options.fail_on) options.fail_on = saved.fail_on;
-    if (!options.max_events) options.max_events = saved.max_events;
-    return options.add_settings(saved.settings);
+        if (today.known.insert(id).second && file.saved.behind.contains(id))
+            options.simulation.undeclared.insert(id);
+    today.strict |= saved.strict;
+    today.fail_idle |= saved.fail_idle;
+    if (!today.fail_on) today.fail_on = saved.fail_on;
+    if (!today.max_events) today.max_events = saved.max_events;
+    today.settings.append_range(saved.settings);
+    return campaign::check_inert_faults(saved.settings);
 }
 
 std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Executor& executor) {

@@ -6,11 +6,11 @@
 
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/campaign/options/seeds.hpp"
-#include "scenarios/campaign/options/simulation_options.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/options/command_options.hpp"
 
 namespace whitewater::tools {
 
@@ -35,8 +35,7 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup);
 
 // Adds the options with which the run failed, and opens the Raft for it. Call it before
 // choose_raft().
-std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
-                                        campaign::SimulationOptions& options);
+Result<void> adopt_options(const Parsed& parsed, const FailureFile& file, CommandOptions& options);
 
 // Returns the scenario with the first seed that fails, or prints why there is nothing to shrink.
 std::optional<scenarios::Scenario> first_failure(const FailureFile& file,

@@ -14,6 +14,7 @@
 #include "scenarios/triage/comparison.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/replay/folder_raft.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
@@ -68,27 +69,28 @@ Result<std::shared_ptr<rafts::Guest>> open_failed_raft(const FailureFile& failur
     if (!project || source.is_empty() || is_bundled_release(source) ||
         !names_raft_of(*project, failure))
         return open_saved_raft(failure, {}, terms);
-    if (const auto done = campaign::build_project(*project); !done) return done.errors();
-    return campaign::open_raft_of(*project, terms);
+    if (const auto done = campaign::build_project(*project, console()); !done) return done.errors();
+    return campaign::open_raft_of(*project, terms, console());
 }
 
 }  // namespace
 
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
-                   const campaign::SimulationOptions& options) {
+                   const CommandOptions& options) {
     const scenarios::SavedVerdict& saved = failure.saved;
-    if (options.guest == nullptr || saved.raft == options.raft()) return false;
+    const campaign::SimulationOptions& simulation = options.simulation;
+    if (simulation.guest == nullptr || saved.raft == simulation.raft()) return false;
     const scenarios::RaftSource& source = saved.source;
     // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
     // the project's.
     if (!saved.raft.empty() && source.is_empty()) return false;
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
     if (is_by_project && !source.file.starts_with('@'))
-        return !campaign::has_same_name(saved.raft, options.raft());
-    const rafts::BuildRequest request = campaign::build_request_of(parsed);
-    const bool is_chosen = campaign::names_raft(parsed) || is_by_project;
+        return !campaign::has_same_name(saved.raft, simulation.raft());
+    const rafts::BuildRequest request = build_request_of(parsed);
+    const bool is_chosen = names_raft(parsed) || is_by_project;
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
-    return !campaign::is_raft_of(campaign::project_for_raft(source), options.guest->source());
+    return !campaign::is_raft_of(campaign::project_for_raft(source), simulation.guest->source());
 }
 
 // Compares the Raft of `options`, as the base, with the one that had the failure.
@@ -120,7 +122,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
         options.guest ? options.guest->source() : scenarios::RaftSource();
     const Project project =
         campaign::project_of(source).value_or(campaign::project_for_raft(source));
-    const Result<campaign::Base> opened = campaign::open_base(base, project, options);
+    const Result<campaign::Base> opened = campaign::open_base(base, project, options, console());
     if (!opened) return opened.errors();
     options.base = opened->guest;
     print_err("comparing with the base {}\n", opened->title);

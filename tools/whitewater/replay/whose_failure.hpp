@@ -12,8 +12,7 @@ namespace whitewater::tools {
 
 // Returns true if the options name another Raft than the one that had the failure. The same file or
 // checkout after an edit doesn't count as another.
-bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
-                   const campaign::SimulationOptions& options);
+bool is_other_raft(const FailureFile& failure, const Parsed& parsed, const CommandOptions& options);
 
 struct OtherRaftVerdict {
     // `is_new`: only the folder's Raft has the failure. `old`: the other one has it, too.

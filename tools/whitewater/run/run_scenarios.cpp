@@ -40,31 +40,32 @@ bool has_no_news(const campaign::ListedFailure& failure) {
 }
 
 // Returns the plan with all options, which the summary's command for a vacuous scenario needs.
-campaign::Plan plan_with_options(const campaign::RunCommandOptions& options) {
-    campaign::Plan plan = campaign::plan_of(options, options.scenarios);
-    plan.options = options;
+campaign::Plan plan_with_options(const RunCommandOptions& options) {
+    campaign::Plan plan = campaign::plan_of(options.simulation, options.scenarios);
+    plan.options = options.simulation.saved;
     return plan;
 }
 
 class Runner final : campaign::RunSource {
   public:
-    explicit Runner(const campaign::RunCommandOptions& options) : options_(options) {}
+    explicit Runner(const RunCommandOptions& options) : options_(options) {}
 
     // Runs all seeds of all scenarios, shrinks the saved failures, prints the summary, and returns
     // the exit code.
     int run_all() {
         announce();
         if (!options_.scenarios.empty())
-            campaign::run_campaign(campaign(), options_, summary_.times());
+            campaign::run_campaign(campaign(), options_.simulation, summary_.times());
         flush_output();
-        while (store_.unshrunk() > 0 && !options_.is_interrupted()) store_.shrink_most_severe();
+        while (store_.unshrunk() > 0 && !options_.simulation.is_interrupted())
+            store_.shrink_most_severe();
         if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish();
         const campaign::Digest digest = summary_.digest();
-        write_summary_files(completed(digest), options_);
+        write_summary_files(completed(digest), options_.digest);
         print_digest(completed(prints_runs() ? summary_.without_printed(digest) : digest),
-                     options_);
+                     options_.digest);
         return code;
     }
 
@@ -79,16 +80,16 @@ class Runner final : campaign::RunSource {
     }
 
     campaign::OriginalRun original(const scenarios::RunId& run) const override {
-        return {scenario_of(run), options_};
+        return {scenario_of(run), options_.simulation};
     }
 
     // Returns the summary with a note on --twice and, with --verbose, a command to try next.
     campaign::Digest completed(campaign::Digest digest) const {
-        if (prints_runs()) digest.next = options_.verbose ? next_command_ : "";
+        if (prints_runs()) digest.next = options_.digest.verbose ? next_command_ : "";
         // With several scenarios, a failure may have scrolled away, so the summary lists it again.
-        if (options_.scenarios.size() == 1 && !options_.verbose)
+        if (options_.scenarios.size() == 1 && !options_.digest.verbose)
             std::erase_if(digest.failures, has_no_news);
-        if (options_.twice && digest.verdict == Verdict::passed)
+        if (options_.simulation.twice && digest.verdict == Verdict::passed)
             digest.totals += "; each run was deterministic";
         return digest;
     }
@@ -97,15 +98,15 @@ class Runner final : campaign::RunSource {
     // each would bury the result.
     bool prints_only_summary() const {
         constexpr std::size_t few = 10;
-        return options_.scenarios.size() > few && !options_.verbose && !options_.explain &&
+        return options_.scenarios.size() > few && !options_.digest.verbose && !options_.explain &&
                !options_.quiet;
     }
-    bool prints_runs() const { return !options_.json && !prints_only_summary(); }
+    bool prints_runs() const { return !options_.digest.json && !prints_only_summary(); }
     bool prints_details() const {
-        return !options_.quiet && (options_.verbose || options_.scenarios.size() == 1);
+        return !options_.quiet && (options_.digest.verbose || options_.scenarios.size() == 1);
     }
     RunResult to_print(const RunResult& result) const {
-        if (!options_.verbose) return campaign::without_verbose_details(result);
+        if (!options_.digest.verbose) return campaign::without_verbose_details(result);
         return has_many_runs() ? without_skipped(result) : result;
     }
 
@@ -115,7 +116,8 @@ class Runner final : campaign::RunSource {
         std::vector<workers::SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
-        campaign::ScenarioTask task{campaign::run_options(options_), options_.twice};
+        campaign::ScenarioTask task{campaign::run_options(options_.simulation),
+                                    options_.simulation.twice};
         task.is_recorded = !has_many_runs() && (files_.are_wanted() || options_.explain);
         task.reach = scenarios::SeparationScope::as_run;
         campaign::CampaignRequest request{
@@ -182,7 +184,7 @@ class Runner final : campaign::RunSource {
         // stopped.
         if (!has_many_runs() && (is_recorded || !is_interrupted))
             write_files(result, campaign::RunFiles::Rank::the_only_one);
-        if (is_interrupted && options_.json) print_json(result);
+        if (is_interrupted && options_.digest.json) print_json(result);
         if (is_interrupted) return interrupt(result);
         count(answer);
         // Without --seeds, one run that finds the bug is enough for a 'must violate' scenario.
@@ -225,12 +227,13 @@ class Runner final : campaign::RunSource {
         store_.add_reports();
         for (const scenarios::FailedRun& failed : saved) {
             // Announce the failure only if the run isn't printed below with all its findings.
-            if (prints_only_summary() || (!has_new_id && !options_.json)) store_.announce(failed);
+            if (prints_only_summary() || (!has_new_id && !options_.digest.json))
+                store_.announce(failed);
             if (const scenarios::FailureFolder folder(failed.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(scenarios::failure_files::report));
         }
         const auto upgrade = has_new_id ? verdict_on_upgrade(record) : std::nullopt;
-        if (options_.json) print_json(result, upgrade);
+        if (options_.digest.json) print_json(result, upgrade);
         if (!first_expected_ &&
             tally().exempt(scenarios::ExemptionKind::expected_violation) != nullptr) {
             first_expected_ = result;
@@ -252,7 +255,7 @@ class Runner final : campaign::RunSource {
     void print_failure(const RunResult& result) {
         const std::string rule = first_hazard_in(result);
         const auto [first, is_first] = first_seeds_.try_emplace({current_, rule}, result.seed);
-        if (is_first || rule.empty() || options_.verbose || options_.explain)
+        if (is_first || rule.empty() || options_.digest.verbose || options_.explain)
             return files_.print_failure(current_, to_print(result), reproduction(result));
         const std::string account =
             fmt::format("  It first violates the same invariant as seed {}.\n", first->second);
@@ -281,7 +284,7 @@ class Runner final : campaign::RunSource {
     // Returns the command to suggest after a failure: first --explain, and after that `shrink`.
     std::string next_after(const RunResult& failed) const {
         if (!options_.explain) return campaign::advice_to_explain;
-        if (!campaign::can_shrink(failed.verdict) || options_.twice ||
+        if (!campaign::can_shrink(failed.verdict) || options_.simulation.twice ||
             campaign::depends_on_earlier_runs(failed))
             return {};
         const std::string words = reproduction(failed).substr(std::size("whitewater run"));
@@ -368,8 +371,9 @@ class Runner final : campaign::RunSource {
     }
 
     void conclude_unmet() {
-        summary_.add_unmet_must_violate(current_, *scenario().setup.must,
-                                        campaign::command_to_run(options_, name(), seeds()));
+        summary_.add_unmet_must_violate(
+            current_, *scenario().setup.must,
+            campaign::command_to_run(options_.simulation, name(), seeds()));
         if (prints_runs()) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 
@@ -391,14 +395,14 @@ class Runner final : campaign::RunSource {
     std::string reproduction(std::uint64_t seed, const scenarios::Finding& finding,
                              const std::set<std::string>& known) const {
         return campaign::command_to_run(
-            scenarios::with_known_ids<campaign::SimulationOptions>(options_, known), name(),
+            with_known_ids(options_.simulation, known), name(),
             campaign::depends_on_earlier_runs(finding) ? seeds() : campaign::Seeds{seed, seed});
     }
 
-    const campaign::RunCommandOptions& options_;
+    const RunCommandOptions& options_;
     const campaign::Plan plan_ = plan_with_options(options_);
     campaign::Pipeline pipeline_{
-        plan_, *this, {.saving = {.has_causes = false}, .simulation = options_}};
+        plan_, *this, {.saving = {.has_causes = false}, .simulation = options_.simulation}};
     campaign::FailureStore& store_ = pipeline_.store();
     campaign::Summary& summary_ = pipeline_.summary();
     ProgressLine& progress_ = pipeline_.line();
@@ -415,7 +419,7 @@ class Runner final : campaign::RunSource {
 
 }  // namespace
 
-int run_scenarios(const campaign::RunCommandOptions& options) {
+int run_scenarios(const RunCommandOptions& options) {
     return Runner(options).run_all();
 }
 

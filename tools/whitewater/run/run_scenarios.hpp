@@ -2,11 +2,12 @@
 #pragma once
 
 #include "scenarios/campaign/options/simulation_options.hpp"
+#include "tools/whitewater/options/command_options.hpp"
 
 namespace whitewater::tools {
 
 // Runs every scenario with all its seeds, each run in a worker process. Returns the exit code of
 // the worst verdict. The output doesn't depend on the number of jobs.
-int run_scenarios(const campaign::RunCommandOptions& options);
+int run_scenarios(const RunCommandOptions& options);
 
 }  // namespace whitewater::tools

@@ -15,6 +15,7 @@
 #include "tools/whitewater/summary/digest_forms.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -36,7 +37,7 @@ void append_to_step_summary(const std::string& file, const std::string& markdown
     text += (text.empty() ? "" : "\n\n") + markdown;
     if (text.size() >= limit)
         return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");
-    host::write_file(file, text);
+    write_output(file, text);
 }
 
 }  // namespace
@@ -62,14 +63,14 @@ DigestOptions digest_options_in(const Parsed& parsed) {
 }
 
 void write_summary_files(const campaign::Digest& digest, const DigestOptions& options) {
-    if (!options.junit_file.empty()) host::write_file(options.junit_file, to_junit(digest));
+    if (!options.junit_file.empty()) write_output(options.junit_file, to_junit(digest));
     const std::string& file = options.markdown_file;
     if (file.empty()) return;
     const char* const step_summary = std::getenv("GITHUB_STEP_SUMMARY");
     if (step_summary != nullptr && *step_summary != 0 && host::is_one_file(file, step_summary))
         append_to_step_summary(file, to_markdown(digest));
     else
-        host::write_file(file, to_markdown(digest));
+        write_output(file, to_markdown(digest));
 }
 
 void print_digest(campaign::Digest digest, const DigestOptions& options) {
@@ -77,8 +78,8 @@ void print_digest(campaign::Digest digest, const DigestOptions& options) {
     const int descriptor = options.json ? STDERR_FILENO : STDOUT_FILENO;
     const campaign::Length length =
         options.verbose ? campaign::Length::complete : campaign::Length::brief;
-    const std::string text = (has_colors(descriptor) ? "\n" : "") +
-                             to_text(digest, length, host::terminal_width(descriptor));
+    const std::string text =
+        (has_colors(descriptor) ? "\n" : "") + to_text(digest, length, terminal_width(descriptor));
     (options.json ? print_err_wrapped : print_wrapped)(text);
 }
 

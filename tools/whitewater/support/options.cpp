@@ -16,6 +16,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -38,7 +39,7 @@ std::string_view before_first(std::string_view mark, std::string_view text) {
 // clause about each option. A command with many options shows only the everyday ones.
 std::string short_help(std::string_view about, const po::options_description& options) {
     const std::string sentence(before_first(". ", before_first(".\n", about)));
-    std::string text = host::wrapped_lines(sentence + ".\n\n", short_help_width, 0);
+    std::string text = wrapped_lines(sentence + ".\n\n", short_help_width, 0);
     for (const auto& option : options.options()) {
         const std::string& name = option->long_name();
         if (options.options().size() > max_unfiltered_options &&
@@ -91,8 +92,8 @@ std::optional<int> parse_words(const Words& words, const po::options_description
     if (parsed.has("help")) {
         std::ostringstream list;
         list << all;
-        print_lines(fmt::format("{}\n\n{}\n{}", help.usage, host::wrapped_lines(help.about, 80, 0),
-                                list.str()));
+        print_lines(
+            fmt::format("{}\n\n{}\n{}", help.usage, wrapped_lines(help.about, 80, 0), list.str()));
         return 0;
     }
     if (parsed.has("file")) parsed.files = parsed.options["file"].as<Words>();
@@ -137,6 +138,10 @@ std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors) {
 
 std::string text_of(const Parsed& parsed, const char* option) {
     return !parsed.has(option) ? "" : parsed.options[option].as<std::string>();
+}
+
+Words texts_of(const Parsed& parsed, const char* option) {
+    return parsed.has(option) ? parsed.options[option].as<Words>() : Words();
 }
 
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,

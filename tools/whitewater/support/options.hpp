@@ -41,6 +41,11 @@ inline po::typed_value<std::string>* text_value(const char* name) {
     return po::value<std::string>()->value_name(name);
 }
 
+// Does the same for an option that may be repeated.
+inline po::typed_value<Words>* text_values(const char* name) {
+    return po::value<Words>()->composing()->value_name(name);
+}
+
 // Adds --fail-on.
 void add_fail_on_option(po::options_description& options);
 // Returns its value, or nullopt if it isn't given. Adds an error if it is wrong.
@@ -57,6 +62,8 @@ std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors);
 
 // Returns the value of an option that is a string; empty if it was not given.
 std::string text_of(const Parsed& parsed, const char* option);
+// Returns the values of an option that may be repeated.
+Words texts_of(const Parsed& parsed, const char* option);
 
 // Returns the value of the option. If it is not a whole number, adds an error and returns nullopt.
 // REQUIRES: the option is a string, and was given or has a default.

@@ -8,6 +8,7 @@
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -25,7 +26,7 @@ std::string clock_and_bar(const ProgressSnapshot& progress) {
 // Returns as many words as fit in one line of the terminal. If the line wrapped, a carriage return
 // couldn't go back to its start.
 std::string fitted(const std::string& text) {
-    const std::size_t room = std::max<std::size_t>(host::terminal_width(STDERR_FILENO), 2) - 1;
+    const std::size_t room = std::max<std::size_t>(terminal_width(STDERR_FILENO), 2) - 1;
     const std::string lines = wrapped(printable(text), room, 0);
     return std::string(first_characters(std::string_view(lines).substr(0, lines.find('\n')), room));
 }

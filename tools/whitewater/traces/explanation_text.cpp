@@ -13,6 +13,7 @@
 #include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -46,7 +47,7 @@ std::string state_table(const sim::Trace& trace, sim::Seq event) {
 
 std::size_t explanation_width() {
     constexpr std::size_t fewest_columns = 40;
-    const std::size_t terminal = host::terminal_width();
+    const std::size_t terminal = terminal_width();
     if (terminal == 0) return scenarios::explanation_columns;
     return std::clamp(terminal, fewest_columns, scenarios::explanation_columns);
 }

@@ -67,14 +67,14 @@ TEST(Jobs, MustBeAtLeastOne) {
 }
 
 TEST(Jobs, StopWhenInterrupted) {
-    campaign::RunCommandOptions options;
+    RunCommandOptions options;
     options.scenarios = {scenarios::scenario_of("nodes 3\n\nawait leader within 5s\n")};
     options.seeds = campaign::Seeds{1, 1'000'000'000};
-    options.jobs = 2;
+    options.simulation.jobs = 2;
     // Some of these interrupt the command after exactly one run.
     for (int most = 1; most <= 30; ++most) {
         int polls = 0;
-        options.is_interrupted = [&polls, most] { return ++polls > most; };
+        options.simulation.is_interrupted = [&polls, most] { return ++polls > most; };
         ::testing::internal::CaptureStdout();
         ::testing::internal::CaptureStderr();
         EXPECT_EQ(run_scenarios(options), 130);

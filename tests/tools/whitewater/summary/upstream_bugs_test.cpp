@@ -14,6 +14,7 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
 namespace {
@@ -134,7 +135,7 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
 
 // The parser refuses an ingredient that doesn't exist.
 TEST(UpstreamBugs, NeedOnlyIngredientsThatExist) {
-    const auto bugs = campaign::known_bugs_in("@upstream");
+    const auto bugs = campaign::known_bugs_in("@upstream", console());
     ASSERT_TRUE(bugs) << to_text(bugs.errors().front());
     EXPECT_GT(bugs.value().size(), 90U);
 }

@@ -4,12 +4,13 @@
 #include <cstdlib>
 
 #include "tests/tools/whitewater/support.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools::library_test {
 namespace {
 
 Words names_of(const Words& words) {
-    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(words);
+    const Result<std::vector<host::ScenarioFile>> files = host::find_scenarios(words, console());
     if (!files) return {files.errors().front().message};
     Words names;
     for (const host::ScenarioFile& file : files.value()) names.push_back(file.name);

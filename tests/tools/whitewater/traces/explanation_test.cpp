@@ -14,6 +14,7 @@
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools::explanation_test {
@@ -100,7 +101,7 @@ TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
 TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     const std::string file =
         testing::project_file("tests/tools/page/scenarios/stale_read.scenario");
-    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {});
+    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {}, console());
     ASSERT_TRUE(bool(loaded));
     sim::Trace trace;
     scenarios::RunOptions options;
@@ -131,7 +132,7 @@ struct Explained {
 Explained explanation_of(const std::string& bug) {
     const std::string file =
         testing::project_file(fmt::format("scenarios/library/bugs/{}.scenario", bug));
-    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {});
+    const auto loaded = host::load_scenarios({host::ScenarioFile{file, file}}, {}, console());
     EXPECT_TRUE(bool(loaded)) << file;
     const scenarios::Scenario& scenario = loaded.value().front();
     for (std::uint64_t seed = 1; seed <= scenario.setup.must->seeds; ++seed) {

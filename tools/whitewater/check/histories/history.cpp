@@ -15,7 +15,6 @@
 #include "kv/linearizability/history/history.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
@@ -25,6 +24,7 @@
 #include "tools/importers/histories/formats.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -82,7 +82,7 @@ std::vector<std::string> hidden_differences(const linearizability::Log& log,
 std::size_t columns() {
     constexpr std::size_t narrowest = 20;
     constexpr std::size_t widest = 80;
-    const std::size_t width = host::terminal_width() == 0 ? widest : host::terminal_width();
+    const std::size_t width = terminal_width() == 0 ? widest : terminal_width();
     return std::clamp(width, narrowest, widest) - 2;
 }
 
@@ -324,7 +324,7 @@ std::string page_of(const HistoryResult& result) {
 void write_order(const std::string& file, const Log& log, const analysis::LogVerdict& verdict) {
     namespace fs = std::filesystem;
     if (verdict.judgement == linearizability::Judgement::ok) {
-        host::write_file(file, lines_of_operations(log, verdict.order));
+        write_output(file, lines_of_operations(log, verdict.order));
         return;
     }
     std::error_code error;
@@ -417,7 +417,7 @@ bool is_history(std::string_view text) {
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     const Result<HistoryResult> judged = judge_history(log, options);
     if (!judged) {
-        host::report_errors(judged.errors());
+        report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
     const HistoryResult& result = *judged;
@@ -438,7 +438,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
             print_violation(log, verdict);
     }
     if (!options.html_file.empty() && has_answers(log))
-        host::write_file(options.html_file, page_of(result));
+        write_output(options.html_file, page_of(result));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
     return result.verdict();
 }

@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
@@ -163,7 +162,7 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
                     scenarios::ExplainMode explain, ResultFormat format) {
     Result<scenarios::Judgement> judged = scenarios::judge(trace, file, explain);
     if (!judged) {
-        host::report_errors(judged.errors());
+        report_errors(judged.errors());
         return Verdict::usage;
     }
     judge_as_run(trace, *judged);

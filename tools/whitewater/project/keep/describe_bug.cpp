@@ -35,15 +35,16 @@ struct ShrunkExample {
 
 // Opens the project's Raft as `shrink --project` does, and returns the folder's scenario. The
 // folder may be from anybody's machine, so the adapter that it names must not run.
-Result<scenarios::Scenario> prepare(const std::string& folder,
-                                    campaign::SimulationOptions& options) {
+Result<scenarios::Scenario> prepare(const std::string& folder, CommandOptions& options) {
     Parsed parsed;
     parsed.files = {folder};
     parsed.options.try_emplace("project");
     if (auto errors = read_options_and_project(parsed, options); !errors.empty()) return errors;
-    const Result<FailureFile> file = read_failure(folder, options.setup, std::nullopt);
+    const Result<FailureFile> file =
+        read_failure(folder, campaign::setup_overrides(options.simulation.saved), std::nullopt);
     if (!file) return file.errors();
-    if (const auto error = adopt_options(parsed, *file, options)) return *error;
+    if (const auto adopted = adopt_options(parsed, *file, options); !adopted)
+        return adopted.errors();
     std::vector<scenarios::Scenario> runnable{file->scenario};
     if (choose_raft(parsed, options, runnable) || runnable.empty())
         return about(folder, "the project's Raft can't run it");
@@ -52,9 +53,10 @@ Result<scenarios::Scenario> prepare(const std::string& folder,
 }
 
 Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCause& cause) {
-    campaign::SimulationOptions options;
-    const Result<scenarios::Scenario> scenario = prepare(folder, options);
+    CommandOptions command;
+    const Result<scenarios::Scenario> scenario = prepare(folder, command);
     if (!scenario) return scenario.errors();
+    const campaign::SimulationOptions& options = command.simulation;
     host::catch_interrupts();
     const scenarios::RunResult original = campaign::result_in_new_process(*scenario, options);
     if (original.findings.empty() || !cause.symptoms.contains(symptom_in(original)))

@@ -8,7 +8,6 @@
 
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
@@ -106,9 +105,9 @@ bool write_folder(const std::string& parent, const fs::path& folder, const Porta
     std::error_code error;
     fs::create_directories(unfinished / "failure", error);
     const auto write = [&](const auto& file) {
-        return host::write_file(unfinished / "failure" / file.first, file.second);
+        return write_output(unfinished / "failure" / file.first, file.second);
     };
-    const bool is_written = !error && host::write_file(unfinished / ".gitignore", "*\n") &&
+    const bool is_written = !error && write_output(unfinished / ".gitignore", "*\n") &&
                             std::ranges::all_of(files, write);
     if (is_written) fs::rename(unfinished / "failure", folder, error);
     if (error)
@@ -120,7 +119,7 @@ bool write_folder(const std::string& parent, const fs::path& folder, const Porta
 // Writes those of the files that the folder lacks. Returns false, and says why, if that fails.
 bool add_missing(const scenarios::FailureFolder& folder, const PortableFiles& files) {
     return std::ranges::all_of(files, [&folder](const auto& file) {
-        return folder.has(file.first) || host::write_file(folder.file(file.first), file.second);
+        return folder.has(file.first) || write_output(folder.file(file.first), file.second);
     });
 }
 
@@ -196,7 +195,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
         print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");
-    else if (host::write_file(project.file, *text))
+    else if (write_output(project.file, *text))
         print_out("added it to {} as known\n", project.file);
     return {};
 }

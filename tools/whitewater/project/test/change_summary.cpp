@@ -190,9 +190,9 @@ void ChangeSummary::add_effects(campaign::Digest& digest) const {
         // Pre-votes keep most runs of one scenario away from an old race, but don't remove it.
         if (has_failure_like(finding.id))
             entry.notes.emplace_back(
-                plan_.options.upgrade_from.empty()
-                    ? "The change still fails like this in other runs."
-                    : "Runs that also have the old version still fail like this.");
+                plan_.options.guest->has_old_version()
+                    ? "Runs that also have the old version still fail like this."
+                    : "The change still fails like this in other runs.");
         digest.failures.push_back(std::move(entry));
     }
     if (const std::size_t fixes = classifier_.effects().fixes().size(); fixes > 0)

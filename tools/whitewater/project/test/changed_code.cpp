@@ -7,10 +7,10 @@
 #include <cstdio>
 
 #include "scenarios/campaign/versions/project_copy.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/shell.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -60,7 +60,7 @@ std::vector<std::uint64_t> write_filled_lines(const std::vector<std::string>& co
         text += code[i] + '\n';
         numbers.push_back(i + 1);
     }
-    if (!host::write_file(file, text))
+    if (!write_output(file, text))
         throw std::system_error(std::make_error_code(std::errc::io_error));
     return numbers;
 }

@@ -10,13 +10,13 @@
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
 #include "scenarios/campaign/versions/old_version.hpp"
 #include "scenarios/campaign/versions/release.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/verdict/tally.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -51,6 +51,8 @@ class TestPlanner {
                                 &TestPlanner::open_old_versions, &TestPlanner::read_scenarios,
                                 &TestPlanner::read_base, &TestPlanner::choose_release})
             if (errors_.empty()) (this->*step)();
+        plan_.options = options_.simulation;
+        plan_.digest = options_.digest;
         return errors_;
     }
 
@@ -71,8 +73,8 @@ class TestPlanner {
     }
 
     void read_options() {
-        errors_ = read_options_over_project(project_, parsed_, plan_.options);
-        plan_.options.shrinks = !parsed_.has("no-shrink");
+        errors_ = read_options_over_project(project_, parsed_, options_);
+        plan_.shrinks = !parsed_.has("no-shrink");
         plan_.saves_baseline = parsed_.has("save-baseline");
         plan_.searches = parsed_.files.empty();
         for (const std::string option : {"for", "save-baseline"})
@@ -106,7 +108,7 @@ class TestPlanner {
         base_ = given_or("base", profile.base);
         old_version_ = given_or("upgrade-from", profile.upgrade_from);
         if (old_version_.text == campaign::no_base) old_version_ = {};
-        plan_.options.upgrade_from = old_version_.text;
+        options_.upgrade_from = old_version_.text;
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
         // would keep the profile's seeds, and not search fresh ones.
@@ -142,11 +144,13 @@ class TestPlanner {
             std::error_code ignored;
             if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, ignored))
                 errors_.push_back(name.mistake("there is no such file or folder"));
-            else if (const auto found = checked(host::find_scenarios({name.text}), name))
+            else if (const auto found = checked(host::find_scenarios({name.text}, console()), name))
                 files.append_range(*found);
         }
         if (errors_.empty())
-            take(host::load_scenarios(files, plan_.options.setup), plan_.scenarios);
+            take(host::load_scenarios(files, campaign::setup_overrides(options_.simulation.saved),
+                                      console()),
+                 plan_.scenarios);
     }
 
     template <class T, class Target>
@@ -170,13 +174,13 @@ class TestPlanner {
     // The list is about the project's library, and not about a Raft that the command line names.
     void read_known_bugs() {
         for (const ProjectValue& name : project_.known_bugs) {
-            const auto bugs = campaign::known_bugs_in(name.text);
+            const auto bugs = campaign::known_bugs_in(name.text, console());
             if (!bugs && bugs.errors().front().place.line != 0)
                 errors_.push_back(bugs.errors().front());
             else if (!bugs)
                 errors_.push_back(name.mistake(fmt::format(
                     "{}: {}", bugs.errors().front().place.file, bugs.errors().front().message)));
-            else if (!campaign::names_raft(parsed_))
+            else if (!names_raft(parsed_))
                 plan_.known_bugs.append_range(*bugs);
         }
     }
@@ -194,17 +198,19 @@ class TestPlanner {
     // A whole server may list the bugs of its Raft library, too, but only one release can stand in.
     void choose_release() {
         const std::set<std::string> folders = listed_libraries();
-        if (has_base() || folders.empty() || plan_.options.guest == nullptr) return;
-        const std::string own = campaign::upstream_of(plan_.options.guest->raft().adapter().name());
+        if (has_base() || folders.empty() || options_.simulation.guest == nullptr) return;
+        const std::string own =
+            campaign::upstream_of(options_.simulation.guest->raft().adapter().name());
         const std::filesystem::path folder = folders.contains(own) ? own : *folders.begin();
         plan_.release = "@" + folder.filename().string();
         const auto manifest =
             checked(rafts::manifest_of(plan_.release), project_.known_bugs.front());
         if (!manifest) return;
         plan_.library = manifest->library;
-        plan_.release_versions = folder == own
-                                     ? campaign::releases_behind(*plan_.options.guest, *manifest)
-                                     : std::vector{manifest->version};
+        plan_.release_versions =
+            folder == own
+                ? campaign::releases_behind(*options_.simulation.guest, *manifest, console())
+                : std::vector{manifest->version};
     }
 
     std::vector<scenarios::KeptExample> kept_upgrades() const {
@@ -218,15 +224,15 @@ class TestPlanner {
     void open_raft() {
         if (has_base() || !listed_libraries().empty() || old_version_ || !kept_upgrades().empty())
             rafts::Guest::keep_versions_apart();
-        take_errors_of_build("the change", open_raft_of(project_, parsed_, plan_.options));
+        take_errors_of_build("the change", open_raft_of(project_, parsed_, options_));
     }
 
-    void take_errors_of_build(const char* version, const Mistakes& errors) {
-        if (errors.empty()) return;
+    void take_errors_of_build(const char* version, const Result<void>& built) {
+        if (built) return;
         // The summary must not replace a scenario, so it needs to know them.
         read_scenarios();
-        if (errors_.empty()) summarize_failed_build(version, errors.front());
-        errors_ = errors;
+        if (errors_.empty()) summarize_failed_build(version, built.errors().front());
+        errors_ = built.errors();
     }
 
     // Writes the Markdown summary for a version that can't be built. A pull request shows only its
@@ -242,11 +248,12 @@ class TestPlanner {
             digest.notes.emplace_back(
                 "if the library's interface has changed, run 'whitewater init --own-adapter', and "
                 "port that copy");
-        write_summary_files(digest, {.markdown_file = plan_.options.markdown_file});
+        write_summary_files(digest, {.markdown_file = options_.digest.markdown_file});
     }
 
     void check_with_raft() {
-        errors_ = mistakes_in(project_, plan_.kept, campaign::run_options(plan_.options).guest);
+        errors_ =
+            mistakes_in(project_, plan_.kept, campaign::run_options(options_.simulation).guest);
     }
 
     // A kept failure upgrades from the version with which it was found, whatever --upgrade-from
@@ -256,13 +263,15 @@ class TestPlanner {
             if (errors_.empty()) errors_ = open_old_version_of(example);
         if (!errors_.empty()) return;
         leave_out_kept_without_old_version();
-        Mistakes errors = campaign::add_old_version(plan_.options);
-        for (Diagnostic& error : errors)
-            if (error.place.file == "--upgrade-from") error = old_version_.mistake(error.message);
-        take_errors_of_build("the old version", errors);
-        plan_.options.project = std::make_shared<const Project>(project_);
-        note_chosen_raft(parsed_, plan_.options);
-        if (plan_.searches) note_sources(parsed_, plan_.options);
+        Result<void> added = add_old_version(options_);
+        if (!added)
+            for (Diagnostic& error : added.error())
+                if (error.place.file == "--upgrade-from")
+                    error = old_version_.mistake(error.message);
+        take_errors_of_build("the old version", added);
+        options_.project = std::make_shared<const Project>(project_);
+        note_chosen_raft(parsed_, options_);
+        if (plan_.searches) note_sources(parsed_, options_);
     }
 
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
@@ -274,7 +283,7 @@ class TestPlanner {
                 return {about(example.folder,
                               fmt::format("kept failures can upgrade from at most {} versions",
                                           most_versions))};
-            const auto opened = campaign::guest_upgraded_from(name, plan_.options);
+            const auto opened = campaign::guest_upgraded_from(name, options_.simulation, console());
             if (opened) plan_.kept_upgrades[name] = *opened;
             if (!opened) why_missing_[name] = opened.errors().front().message;
         }
@@ -308,12 +317,13 @@ class TestPlanner {
         if (parsed_.has("base") && !base_)
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!has_base()) return;
-        const rafts::Guest* guest = plan_.options.guest.get();
+        const rafts::Guest* guest = options_.simulation.guest.get();
         // If the command line names the Raft, the project's `build` doesn't apply to its base.
         const Project change = uses_raft_of_project(parsed_) || guest == nullptr
                                    ? project_
                                    : campaign::project_for_raft(guest->source());
-        Result<campaign::Base> base = campaign::open_base(base_.text, change, plan_.options);
+        Result<campaign::Base> base =
+            campaign::open_base(base_.text, change, options_.simulation, console());
         if (!base) summarize_failed_build("the base", base.errors().front());
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();
@@ -326,7 +336,7 @@ class TestPlanner {
                 last_part_of(*guest) < last_part_of(*opened->guest))
                 errors_.push_back(
                     base_.mistake("a part of the lab that works in the base has stopped working"));
-            plan_.options.base = opened->guest;
+            options_.simulation.base = opened->guest;
             plan_.base = *opened;
             plan_.counts_statements = !parsed_.has("no-coverage");
         }
@@ -335,6 +345,7 @@ class TestPlanner {
     TestPlan& plan_;
     const Project& project_ = plan_.project;
     Parsed parsed_;
+    CommandOptions options_;
     ProjectValue base_;
     ProjectValue old_version_;
     std::map<std::string, std::string> why_missing_;  // by the old versions that can't be opened
@@ -354,7 +365,7 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     for (const std::string& folder : folders)
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder, ignored))
             inputs.push_back(file.path());
-    return host::output_errors(inputs, host::outputs_given(parsed, {"junit", "markdown"}));
+    return host::output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
 // Fills in the plan of a test from the project's file and the command line, and opens the Rafts.
@@ -362,8 +373,10 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
 // returns the exit code.
 std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
-        return host::report_errors(errors);
-    if (const auto code = campaign::fit_to_raft(plan.options, plan.scenarios)) return code;
+        return report_errors(errors);
+    if (const auto fitted = fit_to_raft(plan.options, plan.scenarios, /*saved_by=*/"", console());
+        !fitted)
+        return report_errors(fitted.errors());
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
     left_out.insert_range(left_out.begin(), plan.why_untried);
@@ -374,19 +387,18 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
 
     // The settings of the command line come last, so they win.
     campaign::SimulationOptions& searching = plan.search_options;
-    searching = static_cast<const campaign::SimulationOptions&>(plan.options);
-    searching.settings.clear();
-    searching.setup.clear();
+    searching = plan.options;
+    searching.saved.settings.clear();
     for (const ProjectValue& setting : plan.project.settings)
-        searching.add_settings({setting.text});
-    searching.add_settings(plan.options.settings);
-    plan.search.options = searching;
+        searching.saved.settings.push_back(setting.text);
+    searching.saved.settings.append_range(plan.options.saved.settings);
+    plan.search.options = searching.saved;
     plan.search.is_swarm = true;
     plan.search.scenarios = {{"the swarm", ""}};
     plan.search = campaign::plan_of(searching, {}, plan.search);
     // Draw up the runs only to report their mistakes now. TestRuns relies on there being none.
     const Result<campaign::Runs> runs = campaign::Runs::of(plan.search, searching);
-    return runs ? std::nullopt : std::optional(host::report_errors(runs.errors()));
+    return runs ? std::nullopt : std::optional(report_errors(runs.errors()));
 }
 
 }  // namespace whitewater::tools

@@ -25,7 +25,9 @@ struct TestPlan {
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 
-    campaign::ExploreOptions options;
+    campaign::SimulationOptions options;
+    DigestOptions digest;
+    bool shrinks = true;
     std::vector<scenarios::Scenario> scenarios;
     std::optional<campaign::Seeds> scenario_seeds;  // nullopt: each scenario's own seeds
 

@@ -12,7 +12,6 @@
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/campaign/summarize/digest.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/triage/known_causes.hpp"
@@ -20,6 +19,7 @@
 #include "tools/whitewater/project/test/change_summary.hpp"
 #include "tools/whitewater/project/test/unreached.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -130,7 +130,7 @@ void explain_known_words(const TestPlan& plan, std::vector<campaign::ListedFailu
         return entry.status == Status::known && entry.folder.empty() && !entry.is_of_bug_list;
     };
     std::erase_if(entries, [&](const campaign::ListedFailure& entry) {
-        return is_known_by_id(entry) && !plan.options.known.contains(entry.finding.id);
+        return is_known_by_id(entry) && !plan.options.saved.known.contains(entry.finding.id);
     });
     for (campaign::ListedFailure& entry : entries)
         for (const scenarios::Project::Known& known : plan.project.known)
@@ -165,7 +165,7 @@ void conclude_test(const TestPlan& plan, campaign::Digest& digest) {
         if (!failure.sums_up_others()) ++counts[failure.status];
         if (!step.empty() || failure.folder.empty()) continue;
         // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
-        if (plan.options.verbose && failure.status == Status::is_new &&
+        if (plan.digest.verbose && failure.status == Status::is_new &&
             failure.finding.verdict != scenarios::Verdict::usage)
             step = campaign::next_step(
                 "fix it, or mark it as known",
@@ -205,7 +205,7 @@ int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
     if (plan.saves_baseline && !plan.options.is_interrupted() && !runs.has_stopped_early()) {
         std::error_code reported_by_write;
         create_directories(std::filesystem::path(baseline_file).parent_path(), reported_by_write);
-        if (host::write_file(baseline_file, runs.advice().to_json()))
+        if (write_output(baseline_file, runs.advice().to_json()))
             print_err("wrote {}\n", baseline_file);
     }
     campaign::Pipeline& pipeline = runs.pipeline();
@@ -237,8 +237,8 @@ int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
         ChangeSummary(plan, pipeline).add_effects(digest);
     else
         suggest_base(plan, digest);
-    host::write_file(folder.report_file(), to_text(digest, campaign::Length::complete));
-    const int code = pipeline.finish(digest, plan.options);
+    write_output(folder.report_file(), to_text(digest, campaign::Length::complete));
+    const int code = pipeline.finish(digest, plan.digest);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has
     // changed, so a CI job that always passes --resume would get this verdict forever.
     if (!plan.options.is_interrupted()) folder.forget_results();

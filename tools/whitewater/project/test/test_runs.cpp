@@ -8,9 +8,9 @@
 #include "scenarios/campaign/runs/engine.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/search.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -44,9 +44,8 @@ campaign::Runs runs_of_search(const TestPlan& test) {
 }
 
 campaign::SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
-    campaign::SimulationOptions options =
-        static_cast<const campaign::SimulationOptions&>(test.options);
-    example.add_options_to(options);
+    campaign::SimulationOptions options = test.options;
+    example.add_options_to(options.saved);
     if (!example.source.upgrade_from.empty()) {
         options.guest = test.kept_upgrades.at(example.source.upgrade_from);
         options.raft_option = " " + options.guest->option();
@@ -54,8 +53,8 @@ campaign::SimulationOptions options_of_example(const TestPlan& test, const KeptE
     // Persistent workers keep the Raft, the `strict`, and the `fail_on` with which they started. An
     // example that was saved with other values needs its own workers.
     if (options.persistent_workers &&
-        (options.guest != test.options.guest || options.strict != test.options.strict ||
-         options.fail_on != test.options.fail_on))
+        (options.guest != test.options.guest || options.saved.strict != test.options.saved.strict ||
+         options.saved.fail_on != test.options.saved.fail_on))
         options.persistent_workers = std::make_shared<workers::PersistentWorkers>();
     return options;
 }
@@ -68,7 +67,9 @@ TestRuns::TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder)
       search_(runs_of_search(plan)),
       plan_(plan_of_test(plan)),
       pipeline_(plan_, *this,
-                {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.options.shrinks},
+                {.saving = {.is_resumed = plan.is_resumed,
+                            .shrinks = plan.shrinks,
+                            .announces_shrinking = plan.digest.verbose},
                  .page = campaign::PageFile(folder.page_file()),
                  .simulation = plan.options,
                  .show_comparison =
@@ -280,7 +281,8 @@ std::shared_ptr<rafts::Guest> TestRuns::open_release() {
     // A fork may have tagged a version that upstream never released.
     for (const std::string& version : test_.release_versions) {
         title_of_base_ = test_.library + " " + version;
-        auto release = rafts::Guest::build(test_.release, {version}, test_.options.terms);
+        auto release =
+            rafts::Guest::build(test_.release, {version}, test_.options.terms, console());
         if (release) release = release.value()->upgraded_like(*test_.options.guest);
         if (release) return *release;
         if (test_.options.is_interrupted()) return nullptr;
@@ -326,7 +328,7 @@ void TestRuns::count_calm(const CalmExample& example) {
     const std::uint64_t seed = example.scenario.setup.seed;
     const std::string file = fmt::format("{}/calm-{}.scenario", folder_.path(), seed);
     const std::string text = print(example.scenario);
-    host::write_file(file, text);
+    write_output(file, text);
     const std::vector files{scenarios::parse(text, file).value()};
     const scenarios::RunId run{seed, plan_.scenarios.size()};
     calm_scenarios_.push_back(files.front());
@@ -431,13 +433,11 @@ Scenario TestRuns::scenario_of(const scenarios::RunId& run) const {
 
 campaign::SimulationOptions TestRuns::options_of(const scenarios::RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
-    campaign::SimulationOptions options =
-        static_cast<const campaign::SimulationOptions&>(test_.options);
+    campaign::SimulationOptions options = test_.options;
     if (run.scenario < first_kept_) return options;
     if (run.scenario < first_calm_) return options_of_example(test_, *kept_reruns_.at(run).second);
     // A calm scenario has taken what it can use from --set. A lossy network must not come back.
-    options.settings.clear();
-    options.setup.clear();
+    options.saved = campaign::without_setup_overrides(options.saved);
     return options;
 }
 

@@ -41,7 +41,7 @@ Result<CountingBuild> build_library_for_counting(const campaign::SimulationOptio
     const rafts::BuildRequest request{
         .version = source.version, .checkout = source.checkout, .has_coverage = true};
     const Result<std::shared_ptr<rafts::Guest>> guest =
-        rafts::Guest::build(source.file, request, options.terms);
+        rafts::Guest::build(source.file, request, options.terms, console());
     if (!guest) return guest.errors();
     return CountingBuild{*guest, *guest.value()->built()};
 }
@@ -87,9 +87,9 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     const std::string script =
         fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
                     single_quoted(project.build.text));
-    const auto copy =
-        std::make_shared<campaign::ProjectCopy>(campaign::files_of(sources), sources.below, script,
-                                                campaign::ProjectCopy::Purpose::coverage);
+    const campaign::ProjectCopy::Recipe recipe{sources.below, script,
+                                               campaign::ProjectCopy::Purpose::coverage};
+    const auto copy = std::make_shared<campaign::ProjectCopy>(files_of(sources), recipe, console());
     if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test
         print_err("building the change for coverage in {}\n", copy->folder().string());
         if (const rafts::BuildOutcome build = copy->build(); !build)
@@ -98,7 +98,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     // The project's paths are relative to its file, so this makes them point into the copy.
     project.file = copy->folder() / scenarios::project_file;
     const Result<std::shared_ptr<rafts::Guest>> guest =
-        campaign::open_raft_of(project, plan.options.terms);
+        campaign::open_raft_of(project, plan.options.terms, console());
     if (!guest) return guest.errors();
     // The kit for Rust looks for the adapter where its own builds have it.
     const fs::path link = copy->entry() / "adapter.so";
@@ -154,7 +154,7 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
     campaign::Trials version = test.trials_with(build.guest, [&] {
         test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
     });
-    version.count_statements_in(counters);
+    version.count_statements_in(counters, console());
     constexpr std::size_t runs_of_first_step = 20;
     for (std::size_t step = runs_of_first_step; coverage.runs < runs.size(); step *= 4) {
         std::vector<scenarios::Trial> trials;

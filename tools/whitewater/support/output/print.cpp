@@ -10,11 +10,13 @@
 #include <cstdio>
 #include <cstring>
 
+#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/exit_code.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
@@ -54,8 +56,19 @@ bool is_plain(std::string_view text) {
 void write_escaped(std::FILE* to, std::string_view text, std::size_t width, int& error) {
     const auto decorate = has_colors(fileno(to)) ? highlighted : nullptr;
     if (width == 0 && decorate == nullptr && is_plain(text)) return write(to, text, error);
-    write(to, host::wrapped_lines(printable_lines(text), width, 2, decorate), error);
+    write(to, wrapped_lines(printable_lines(text), width, 2, decorate), error);
 }
+
+class Console final : public host::Notifier {
+  public:
+    void on_note(std::string_view text) override { print_err_wrapped(fmt::format("{}\n", text)); }
+    void on_warning(const Diagnostic& warning) override { print_diagnostic(warning); }
+    void on_build(std::string_view script) override {
+        print_err_lines(fmt::format("{}\n", script));
+    }
+    void on_output(std::string_view bytes) override { print_err_bytes(bytes); }
+    void on_lost_file(std::string_view problem) override { print_unwritten(problem); }
+};
 
 }  // namespace
 
@@ -68,11 +81,11 @@ void print_err_lines(std::string_view text) {
 }
 
 void print_wrapped(std::string_view text) {
-    write_escaped(stdout, text, host::terminal_width(STDOUT_FILENO), losses.out);
+    write_escaped(stdout, text, terminal_width(STDOUT_FILENO), losses.out);
 }
 
 void print_err_wrapped(std::string_view text) {
-    write_escaped(stderr, text, host::terminal_width(STDERR_FILENO), losses.err);
+    write_escaped(stderr, text, terminal_width(STDERR_FILENO), losses.err);
 }
 
 void print_json_lines(std::string_view lines) {
@@ -107,6 +120,27 @@ void flush_output() {
 void print_unwritten(std::string_view problem) {
     losses.file = true;
     print_err("whitewater: {}\n", problem);
+}
+
+bool write_output(const std::string& name, std::string_view contents) {
+    return host::write_or_notify(name, contents, console());
+}
+
+void print_diagnostic(const Diagnostic& diagnostic) {
+    const std::string text = to_text(diagnostic);
+    const std::size_t end = text.find('\n') + 1;
+    print_err_wrapped(text.substr(0, end));
+    print_err_lines(text.substr(end));  // carets must stay below what they point at
+}
+
+int report_errors(const std::vector<Diagnostic>& diagnostics) {
+    for (const Diagnostic& diagnostic : diagnostics) print_diagnostic(diagnostic);
+    return scenarios::exit_code(scenarios::Verdict::usage);
+}
+
+host::Notifier& console() {
+    static Console notifier;
+    return notifier;
 }
 
 void prepare_output() {

@@ -7,9 +7,11 @@
 
 #include <fmt/format.h>
 
+#include <string>
 #include <string_view>
-#include <type_traits>
+#include <vector>
 
+#include "scenarios/host/notifier.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::tools {
@@ -21,34 +23,15 @@ void print_err_lines(std::string_view text);
 void print_wrapped(std::string_view text);
 void print_err_wrapped(std::string_view text);
 
-// Returns text without control characters, and anything else unchanged.
-template <class T>
-decltype(auto) escaped(const T& argument) {
-    if constexpr (std::is_convertible_v<const T&, std::string_view>)
-        return printable(argument);
-    else
-        return argument;
-}
-
-// Returns a format for arguments of other types. fmt 9 has no get(), and fmt 12 deprecates the
-// conversion.
-template <class Format>
-auto unchecked(const Format& format) {
-    if constexpr (requires { format.get(); })
-        return fmt::runtime(format.get());
-    else
-        return fmt::runtime(format);
-}
-
 // Print a formatted message to standard output or standard error, wrapped like print_wrapped().
 // Newlines in the arguments are escaped, too, so that no name can look like another message.
 template <class... Args>
 void print_out(fmt::format_string<const Args&...> format, const Args&... args) {
-    print_wrapped(fmt::format(unchecked(format), escaped(args)...));
+    print_wrapped(host::format_escaped<Args...>(format, args...));
 }
 template <class... Args>
 void print_err(fmt::format_string<const Args&...> format, const Args&... args) {
-    print_err_wrapped(fmt::format(unchecked(format), escaped(args)...));
+    print_err_wrapped(host::format_escaped<Args...>(format, args...));
 }
 
 // Prints complete lines of JSON to standard output. The escapes keep them valid.
@@ -63,6 +46,16 @@ void flush_output();
 
 // Says on standard error why a file could not be written. The exit code will not be 0.
 void print_unwritten(std::string_view problem);
+// Replaces a whole file. If that fails, it calls print_unwritten(), and returns false.
+bool write_output(const std::string& name, std::string_view contents);
+
+// Prints a mistake or a warning to standard error, with the source line that it is about.
+void print_diagnostic(const Diagnostic& diagnostic);
+// Prints the errors to standard error, and returns the exit code for bad input (2).
+int report_errors(const std::vector<Diagnostic>& diagnostics);
+
+// Returns the notifier that commands pass to the libraries. It prints to standard error.
+host::Notifier& console();
 
 // Prepares for closed output and full disks. Call it before anything else opens a file.
 void prepare_output();

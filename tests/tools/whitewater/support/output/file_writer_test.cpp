@@ -115,12 +115,12 @@ TEST(FileWriter, KeepsPermissionsAndLinks) {
     constexpr auto permissions = fs::perms::owner_read | fs::perms::owner_write |
                                  fs::perms::group_read | fs::perms::others_exec;
     fs::permissions(file, permissions);
-    EXPECT_TRUE(host::write_file(link, "new"));
+    EXPECT_TRUE(host::write_file(link, "new").has_value());
     EXPECT_TRUE(fs::is_symlink(link));
     EXPECT_EQ(testing::read_file(file), "new");
     EXPECT_EQ(fs::status(file).permissions(), permissions);
     fs::remove(file);
-    EXPECT_TRUE(host::write_file(link, "again"));  // the link leads nowhere
+    EXPECT_TRUE(host::write_file(link, "again").has_value());  // the link leads nowhere
     EXPECT_TRUE(fs::is_symlink(link));
     EXPECT_EQ(testing::read_file(file), "again");
 }

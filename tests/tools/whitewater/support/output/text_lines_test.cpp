@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tools/whitewater/support/output/wrap.hpp"
+
 namespace whitewater::tools::text_lines_test {
 namespace {
 
@@ -17,28 +19,28 @@ TEST(TextLines, WrapAtSpacesAndNeverWithinAWord) {
 }
 
 TEST(TextLines, WrapEachLineUnderItself) {
-    EXPECT_EQ(host::wrapped_lines("  one two three\nfour\n", 10), "  one two\n    three\nfour\n");
-    EXPECT_EQ(host::wrapped_lines("\none two", 5), "\none\n  two");
-    EXPECT_EQ(host::wrapped_lines("one two three", 0), "one two three");
+    EXPECT_EQ(wrapped_lines("  one two three\nfour\n", 10), "  one two\n    three\nfour\n");
+    EXPECT_EQ(wrapped_lines("\none two", 5), "\none\n  two");
+    EXPECT_EQ(wrapped_lines("one two three", 0), "one two three");
 }
 
 TEST(TextLines, KeepALineAboveItsCarets) {
-    EXPECT_EQ(host::wrapped_lines("  one two three\n          ^^^^^\n", 10),
+    EXPECT_EQ(wrapped_lines("  one two three\n          ^^^^^\n", 10),
               "  one two three\n          ^^^^^\n");
 }
 
 TEST(TextLines, ContinueACommandOnlyBetweenTheWordsOfAShell) {
-    EXPECT_EQ(host::wrapped_lines("  whitewater run x --set 'a b'\\''c d'   # my Raft\n", 28),
+    EXPECT_EQ(wrapped_lines("  whitewater run x --set 'a b'\\''c d'   # my Raft\n", 28),
               "  whitewater run x \\\n    --set 'a b'\\''c d'\n    # my Raft\n");
-    EXPECT_EQ(host::wrapped_lines("  whitewater run $'a\\' b c d e f g h i' x\n", 20),
+    EXPECT_EQ(wrapped_lines("  whitewater run $'a\\' b c d e f g h i' x\n", 20),
               "  whitewater run \\\n    $'a\\' b c d e f g h i' \\\n    x\n");
 }
 
 TEST(TextLines, WrapTheCommentOfAScenarioButNoStep) {
     const char* const scenario = "# one two\n# three four\n\nawait leader within 5s\n";
-    EXPECT_EQ(host::with_wrapped_comment(scenario, 15),
+    EXPECT_EQ(with_wrapped_comment(scenario, 15),
               "# one two three\n# four\n\nawait leader within 5s\n");
-    EXPECT_EQ(host::with_wrapped_comment(scenario, 0), scenario);
+    EXPECT_EQ(with_wrapped_comment(scenario, 0), scenario);
     EXPECT_EQ(without_first_comment(scenario), "await leader within 5s\n");
 }
 
