@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/verdict/findings/findings.hpp"
+
 namespace whitewater::scenarios::change_effects_test {
 namespace {
 
@@ -19,7 +21,7 @@ class ScriptedVersion final : public RaftVersion {
             RunResult& result = results.emplace_back();
             result.figures.records = events_of_run;
             if (failing_.contains(trial.run.scenario))
-                result.findings.emplace_back().id = "failure.mended";
+                result.findings.push_back(make_finding(Verdict::safety, "failure.mended", ""));
         }
         return results;
     }

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/triage/suspect.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios::scoreboard_test {
 namespace {
@@ -13,7 +14,7 @@ RunResult run_until(std::int64_t second, const char* id = nullptr) {
     RunResult run;
     run.figures.ended = Time{second * 1'000'000};
     if (id == nullptr) return run;
-    run.findings.emplace_back().id = id;
+    run.findings.push_back(make_finding(Verdict::safety, id, ""));
     run.findings.back().at = run.figures.ended;
     return run;
 }
@@ -24,7 +25,7 @@ TEST(Scoreboard, TheEventOfAnotherFindingDoesNotAlterARun) {
     base.findings.back().event = 8;
     Scoreboard({&suspect}).add_original(suspect, base);
     EXPECT_TRUE(suspect.base_fails_at_other_event);
-    base.findings.emplace_back().id = "read_is_confirmed.no_quorum";
+    base.findings.push_back(make_finding(Verdict::safety, "read_is_confirmed.no_quorum", ""));
     Scoreboard({&suspect}).add_original(suspect, base);
     EXPECT_FALSE(suspect.base_fails_at_other_event);
 }
