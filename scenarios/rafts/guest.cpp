@@ -172,7 +172,7 @@ bool Guest::is_example_of_one_server() {
         SendCounter counter;
         scenarios::RunOptions options;
         options.consensus = factory();
-        options.guest = &raft_;
+        options.raft.guest = &raft_;
         options.recording = &counter;
         const auto scenario = scenarios::parse("nodes 2\nliveness off\nwait 1s\n", "");
         const bool has_committed = run(scenario.value(), options).figures.committed > 0;
@@ -253,7 +253,8 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(std::vector<scenarios::Sc
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
         std::string reason = raft_.obstacle(scenario);
         if (reason.empty())
-            reason = scenarios::fit_to_lab(scenario, scenarios::last_finished_part(raft_));
+            reason =
+                scenarios::fit_to_lab(scenario, scenarios::last_finished_part({.guest = &raft_}));
         if (!reason.empty()) {
             left_out.push_back({id_of(scenarios::ExemptionKind::inapplicable_scenario),
                                 scenario.source.file, reason});

@@ -16,6 +16,7 @@
 #include "scenarios/rafts/deferred_object.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "sim/base/result.hpp"
 
@@ -94,6 +95,10 @@ class Guest {
     void save_coverage(const std::string& folder, host::Notifier& notifier) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
+    // Returns this guest as the options of a run name it. The guest must outlive the result.
+    scenarios::RaftUnderTest under_test() const {
+        return {title_and_hash(), &raft_, terms_.flags(), is_program()};
+    }
     // Creates its servers. The guest must outlive them.
     kv::ConsensusFactory factory();
     // Makes the functions of raft() ready for calls in this process. factory() does that itself.

@@ -69,12 +69,12 @@ RunResult RunLoop::conclude() {
 
     RunResult result = judge_.rule(reports_, context());
     result.seed = options_.seed;
-    result.raft = options_.raft;
+    result.raft = options_.raft.name;
     result.fingerprint = cluster_.world().recorder().fingerprint();
     result.figures = figures();
     result.stacks = stacks;
     // No mistake with timers excuses a broken promise, so only a stall gets a hint.
-    if (!result.findings.empty() && !is_ours() && result.verdict >= Verdict::liveness)
+    if (!result.findings.empty() && !options_.raft.is_ours() && result.verdict >= Verdict::liveness)
         result.findings.front().hint = timer_hint(features_.timers(), cluster_);
     return result;
 }
@@ -111,7 +111,7 @@ void RunLoop::report_if_nothing_failed() {
     if (!scenario_.setup.is_lenient) {
         const VacuityCheck vacuity(
             steps_.faults(), steps_.chaos_runs(), steps_.empty_steps(),
-            {.has_adapter = options_.guest != nullptr, .fails = options_.fail_idle});
+            {.has_adapter = options_.raft.adapter() != nullptr, .fails = options_.fail_idle});
         report_warnings(vacuity.warnings());
         if (is_complete) {
             report_warnings(vacuity.idle_faults());
@@ -162,7 +162,7 @@ RunFigures RunLoop::figures() {
     figures.records = cluster_.world().recorder().last();
     figures.asked = features_.asked();
     figures.worked = features_.worked();
-    figures.worked.merge(matched_checked_fields(options_.guest, cluster_));
+    figures.worked.merge(matched_checked_fields(options_.raft.checked_files(), cluster_));
     figures.omitted = omitted_fields(cluster_.safety().findings());
     return figures;
 }

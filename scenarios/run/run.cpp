@@ -3,7 +3,6 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/run/run_loop.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/activity.hpp"
 
@@ -24,14 +23,14 @@ RunResult run_all_steps(const Scenario& scenario, const RunOptions& options) {
 
 RunResult run(const Scenario& scenario, const RunOptions& options) {
     // Only our own Raft has an audit, and `options.raft` names another one.
-    const bool has_audit = scenario.setup.raft.audit && options.raft.empty() && !options.until;
+    const bool has_audit = scenario.setup.raft.audit && options.raft.is_ours() && !options.until;
     return has_audit ? run_with_audit(scenario, options) : run_to_first_stop(scenario, options);
 }
 
 RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options) {
-    if (options.guest != nullptr && &options.guest->as_in(scenario) != options.guest) {
+    if (options.raft.as_in(scenario).guest != options.raft.guest) {
         RunOptions mixed = options;
-        mixed.guest = &options.guest->as_in(scenario);
+        mixed.raft = options.raft.as_in(scenario);
         return run_to_first_stop(scenario, mixed);
     }
     if (options.trace != nullptr) write_header(scenario, options, *options.trace);
@@ -54,8 +53,8 @@ namespace {
 // Notes in a trace what is needed to read it, and to repeat its run.
 void write_header(const Scenario& scenario, const RunOptions& options, sim::Trace& trace) {
     trace.schema = kv::trace_schema();
-    trace.raft = options.raft;
-    trace.raft_flags = options.raft_flags;
+    trace.raft = options.raft.name;
+    trace.raft_flags = options.raft.flags;
     trace.known = {options.known.begin(), options.known.end()};
     trace.fail_on = options.fail_on ? name_of(*options.fail_on) : "";
     trace.seed = options.seed;

@@ -30,7 +30,7 @@ constexpr std::uint64_t steps_between_looks = 1'024;
 }  // namespace
 
 RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
-    : fitted_(scenario, options.guest),
+    : fitted_(scenario, options.raft.guest),
       scenario_(fitted_.scenario()),
       options_(options),
       judge_(judge_for(options)),
@@ -46,16 +46,9 @@ RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
 
 kv::ClusterSettings RunLoop::settings() {
     kv::ClusterSettings settings = cluster_settings(fitted_.first_setup(), options_.seed);
-    settings.consensus = fitted_.with_timeouts(is_ours() ? options_.consensus
-                                                         : features_.watching(options_.consensus));
-    settings.can_replace = is_ours();
-    if (options_.guest != nullptr) {
-        settings.quorums = options_.guest->quorums();
-        settings.obeys_pre_vote = scenario_.setup.raft.pre_vote;  // as fitted to the guest
-        settings.world.checked_files = options_.guest->rotting_files(scenario_.setup);
-        settings.raft.mixes_versions = options_.guest->is_mixed();
-        settings.raft.runs_old_version = settings.raft.mixes_versions;
-    }
+    settings.consensus = fitted_.with_timeouts(
+        options_.raft.is_ours() ? options_.consensus : features_.watching(options_.consensus));
+    options_.raft.configure(settings, scenario_.setup);
     judge_.configure_checkers(settings);
     settings.raft.is_recorded = options_.trace != nullptr;
     settings.observer = options_.observer;
@@ -122,8 +115,7 @@ RunResult RunLoop::finish() {
 // Waits until the servers have joined each other, if the adapter asks for that. No fault has
 // happened yet, so they get as long as for a recovery. Returns false if the run has ended.
 bool RunLoop::await_formation() {
-    if (options_.guest == nullptr || !options_.guest->adapter().supports(WW_FORMS_CLUSTER))
-        return true;
+    if (!options_.raft.declares(WW_FORMS_CLUSTER)) return true;
     const Time limit = RecoveryLimit(scenario_.setup, cluster_, Patience::generous).deadline();
     const Time end = std::min(limit, options_.until.value_or(limit));
     const NodeSet members = cluster_.configuration().members();

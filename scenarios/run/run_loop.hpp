@@ -56,7 +56,6 @@ class RunLoop {
 
   private:
     kv::ClusterSettings settings();
-    bool is_ours() const { return options_.raft.empty(); }
     bool await_formation();
     template <class Predicate>
     bool run_steps(const Predicate& is_enough, Time wake = Time::never());
@@ -109,7 +108,7 @@ class RunLoop {
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;
     sim::Collector collector_;
-    FeatureWatch features_{options_.guest, scenario_};
+    FeatureWatch features_{options_.raft.traits(), scenario_};
     kv::Cluster cluster_;
     StepRunner steps_;
     std::optional<LivenessPhase> phase_;

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <exception>
 
-#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -33,7 +32,7 @@ void LocalExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bo
 }
 
 bool LocalExecutor::is_applicable(const Scenario& scenario) const {
-    return options_.guest == nullptr || options_.guest->obstacle(scenario).empty();
+    return options_.raft.accepts(scenario);
 }
 
 sim::Trace LocalExecutor::record(const Scenario& scenario) {

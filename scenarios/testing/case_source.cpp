@@ -113,7 +113,7 @@ class DrawnCases final : public CaseSource {
             drawn ? testing::fit_to_test(*drawn) : drawn.errors();
         if (!mistakes.empty())
             return {.objection = shared.about_test(Objection::Kind::mistake, to_text(mistakes[0]))};
-        if (!testing::obstacle_for_raft(*drawn).empty())
+        if (!testing::run_options().raft.obstacle(*drawn).empty())
             return {.objection = {Objection::Kind::discard, "not applicable to this Raft"}};
         drawn->setup.seed = seed;
         drawn->source.file = shared.name;

@@ -12,7 +12,6 @@
 #include "scenarios/report/folder_writer.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
-#include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
@@ -94,8 +93,8 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
         origin.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
     if (run.max_events != scenarios::default_max_events) origin.options.max_events = run.max_events;
     origin.raft = name_of_raft();
-    origin.defaults = defaults_of(run.guest);
-    origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
+    origin.defaults = run.raft.option_defaults();
+    origin.is_course_lab = is_course_lab(run.raft);
     origin.source = raft_under_test().source;
     origin.test_command = test.command;
     // The command line has no Raft, state machine, or property that is linked into the test.

@@ -105,7 +105,7 @@ bool may_shrink_further(const Finding& finding, Author author) {
 scenarios::Scenario simplest_start(const scenarios::JudgedRun& found, const CaseSource& cases) {
     if (cases.call_report() == nullptr) return found.scenario;
     const scenarios::Scenario plain = cases.call_report()->as_plain_calls(found.scenario);
-    if (!testing::obstacle_for_raft(plain).empty()) return found.scenario;
+    if (!testing::run_options().raft.obstacle(plain).empty()) return found.scenario;
     const RunResult result = run_here(plain, testing::run_options());
     const bool fails_alike =
         has_failed(result) && result.findings.front().id == found.result.findings.front().id;

@@ -63,8 +63,8 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
 }
 
 std::string tested_raft_line() {
-    const std::string& raft = testing::run_options().raft;
-    return fmt::format("  tested: {}\n", raft.empty() ? "Whitewater's own Raft" : printable(raft));
+    return fmt::format("  tested: {}\n",
+                       printable(scenarios::name_for_people(testing::run_options().raft.name)));
 }
 
 // Returns the lines about known failures, so a plain pass has none. With WHITEWATER_VERBOSE=1, or

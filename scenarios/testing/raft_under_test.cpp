@@ -11,7 +11,6 @@
 
 #include "scenarios/adapters/pipe_protocol/pipe.hpp"
 #include "scenarios/adapters/shared_object.hpp"
-#include "scenarios/language/applicability.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 #include "scenarios/run/setup/options.hpp"
@@ -21,8 +20,8 @@
 
 namespace whitewater::testing {
 
-RaftUnderTest& raft_under_test() {
-    static RaftUnderTest raft;
+ChosenRaft& raft_under_test() {
+    static ChosenRaft raft;
     return raft;
 }
 
@@ -42,14 +41,12 @@ void use_raft(const ww_raft& raft) {
                          .has_objects_of_test = true};
     scenarios::GuestRaft& guest = *raft_under_test().guest;
     run_options().consensus = guest.factory();
-    run_options().raft = guest.title();
-    run_options().guest = &guest;
+    run_options().raft = {guest.title(), &guest};
 }
 
 void use_our_raft() {
     run_options().consensus = kv::our_raft;
-    run_options().raft.clear();
-    run_options().guest = nullptr;
+    run_options().raft = {};
     raft_under_test() = {};
 }
 
@@ -69,7 +66,8 @@ void use_adapter(const std::string& file) {
 }
 
 void use_option(const std::string& name, const std::string& value) {
-    const std::string mistake = scenarios::option_mistake(raft_under_test().adapter(), name, value);
+    const std::string mistake =
+        scenarios::option_mistake(run_options().raft.adapter(), name, value);
     if (!mistake.empty()) throw std::runtime_error(mistake);
     raft_under_test().options[name] = value;
 }
@@ -78,24 +76,20 @@ void use_option(const std::string& name, const std::string& value) {
 std::string name_of_raft() {
     using Function = decltype(&kv::our_raft);
     const Function* const function = run_options().consensus.target<Function>();
-    const bool is_ours = function != nullptr && *function == kv::our_raft;
-    return is_ours || !run_options().raft.empty() ? run_options().raft : "the Raft of a test";
-}
-
-std::string obstacle_for_raft(const scenarios::Scenario& scenario) {
-    const auto& guest = raft_under_test().guest;
-    return guest ? guest->obstacle(scenario) : obstacle_for_our_raft(scenario);
+    const bool has_our_servers = function != nullptr && *function == kv::our_raft;
+    const scenarios::RaftUnderTest& raft = run_options().raft;
+    return raft.is_ours() && !has_our_servers ? "the Raft of a test" : raft.name;
 }
 
 std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario) {
-    if (raft_under_test().guest) drop_mutation(scenario);
+    if (!run_options().raft.has_planted_bugs()) drop_mutation(scenario);
     if (run_options().application) scenario.setup.application.reset();
     const std::vector<Diagnostic> missing = missing_features(scenario);
-    return missing.empty() ? option_mistakes(raft_under_test().adapter(), scenario) : missing;
+    return missing.empty() ? option_mistakes(run_options().raft.adapter(), scenario) : missing;
 }
 
 std::vector<Diagnostic> fit_to_test(scenarios::Scenario& scenario) {
-    if (raft_under_test().guest) drop_mutation(scenario);
+    if (!run_options().raft.has_planted_bugs()) drop_mutation(scenario);
     for (const auto& defaults : {raft_under_test().options, TestProject::current().options()})
         scenario.setup.options.insert_range(defaults);
     return mistakes_for_raft(scenario);

@@ -15,16 +15,15 @@
 
 namespace whitewater::testing {
 
-struct RaftUnderTest {
+// What the test program keeps beside `run_options().raft`.
+struct ChosenRaft {
     std::unique_ptr<scenarios::GuestRaft> guest{};  // null: Whitewater's own
     scenarios::RaftSource source{};                 // empty if the command line can't open it
     scenarios::OptionValues options{};              // those of use_option()
     // Its servers live in this process, and the test has chosen it, so it knows their type.
     bool has_objects_of_test = false;
-
-    const raft::guest::Adapter* adapter() const { return guest ? &guest->adapter() : nullptr; }
 };
-RaftUnderTest& raft_under_test();
+ChosenRaft& raft_under_test();
 
 // The options of every run, except for its seed.
 scenarios::RunOptions& run_options();
@@ -35,8 +34,6 @@ void use_our_raft();
 // Returns the name of the Raft for a report, or "" for ours.
 std::string name_of_raft();
 
-// Returns why the Raft can't run the scenario, or "".
-std::string obstacle_for_raft(const scenarios::Scenario& scenario);
 // Returns the options, operations, and planted bugs that the scenario names in vain.
 std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario);
 // Adds the adapter's options of the program and the project that the scenario leaves open, and

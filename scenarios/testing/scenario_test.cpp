@@ -36,7 +36,7 @@ class SeedsOfScenario final : public test::detail::CaseSource {
     Objection prepare(const test::detail::SharedByCases& shared) override {
         if (const std::vector<Diagnostic> mistakes = fit_to_test(scenario_); !mistakes.empty())
             return shared.about_test(Objection::Kind::mistake, to_text(mistakes.front()));
-        const std::string obstacle = obstacle_for_raft(scenario_);
+        const std::string obstacle = run_options().raft.obstacle(scenario_);
         return obstacle.empty() ? Objection{} : shared.about_test(Objection::Kind::skip, obstacle);
     }
 

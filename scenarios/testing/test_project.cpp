@@ -26,7 +26,7 @@ scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
     const auto executor = [options](const std::set<std::string>& known) {
         return std::make_unique<scenarios::LocalExecutor>(with_known_ids(options, known));
     };
-    return {executor, options.guest};
+    return {executor, options.raft};
 }
 
 // A known failure's rate is that of the project's swarm. A test with its own generator, or with
@@ -35,7 +35,7 @@ bool is_drawn_as_usual(const scenarios::Scenario& scenario, const TestProject& p
     if (!scenario.source.is_random) return false;
     scenarios::Swarm usual;
     project.apply_settings(usual);
-    if (run_options().guest != nullptr) fit_to_guest(usual, *run_options().guest);
+    if (const scenarios::GuestRaft* guest = run_options().raft.guest) fit_to_guest(usual, *guest);
     return print(scenario) == print(random_scenario(scenario.setup.seed, usual));
 }
 
@@ -57,7 +57,7 @@ bool has_project(const std::string& source_file) {
 TestProject& TestProject::current() {
     static std::map<std::pair<std::string, std::string>, TestProject> projects;
     const std::string file = file_of_project();
-    const auto [cached, is_new] = projects.try_emplace({file, run_options().raft});
+    const auto [cached, is_new] = projects.try_emplace({file, run_options().raft.name});
     TestProject& project = cached->second;
     if (!is_new || file.empty()) return project;
     const std::vector<Diagnostic> errors = project.read(file);
@@ -89,7 +89,7 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
         if (known.id) run_options().known.insert(known.id.text);
     // A severity that the test has already set wins over the project's.
     if (!run_options().fail_on) run_options().fail_on = raft::gravity_named(project.fail_on.text);
-    return mistakes_in(project, kept_, run_options().guest);
+    return mistakes_in(project, kept_, run_options().raft);
 }
 
 void TestProject::apply_settings(scenarios::Swarm& swarm) const {

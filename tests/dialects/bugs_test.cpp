@@ -68,7 +68,7 @@ std::vector<Scenario> planted(const std::string& bug) {
         std::optional<Scenario> scenario = adapted(testing::read_file(path), bug);
         if (!scenario) continue;
         // Its chaos would run without the changes of members in which the bug shows.
-        const auto lacking = testing::run_options().guest->unsupported_features();
+        const auto lacking = testing::run_options().raft.guest->unsupported_features();
         if (!scenarios::unmet_clauses(*scenario, lacking).empty()) continue;
         scenario->setup.mutation = bug;
         all.push_back(std::move(*scenario));

@@ -31,7 +31,7 @@ void speak(Dialect dialect) {
 std::optional<Scenario> adapted(const std::string& text, const std::string& name) {
     Result<Scenario> scenario = scenarios::parse(text, name);
     if (!scenario) throw std::runtime_error(to_text(scenario.errors().front()));
-    if (!testing::obstacle_for_raft(scenario.value()).empty()) return std::nullopt;
+    if (!testing::run_options().raft.obstacle(scenario.value()).empty()) return std::nullopt;
     drop_mutation(scenario.value());
     return std::move(scenario.value());
 }
@@ -55,7 +55,8 @@ Scenario swarm_scenario(std::uint64_t seed) {
     Scenario scenario = random_scenario(seed, testing::swarm());
     scenario.setup.seed = seed;
     scenario.source.file = "swarm";
-    if (const std::string obstacle = testing::obstacle_for_raft(scenario); !obstacle.empty())
+    if (const std::string obstacle = testing::run_options().raft.obstacle(scenario);
+        !obstacle.empty())
         throw std::runtime_error(
             fmt::format("the swarm's seed {} doesn't fit {}: {}", seed, name_of(spoken), obstacle));
     return scenario;
@@ -70,8 +71,8 @@ RunResult run(const Scenario& scenario) {
 RunResult DutySums::run(const Scenario& scenario) {
     scenarios::RunOptions options = testing::run_options();
     Scenario fitted = scenario;
-    options.guest->fit(fitted);
-    scenarios::RunMeter meter(fitted.setup, options.guest->unsupported_features(),
+    options.raft.guest->fit(fitted);
+    scenarios::RunMeter meter(fitted.setup, options.raft.guest->unsupported_features(),
                               judge_for(options).traits);
     options.recording = &meter;
     options.consensus = meter.watching(options.consensus);

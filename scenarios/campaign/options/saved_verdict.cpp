@@ -28,9 +28,9 @@ std::optional<Diagnostic> error_for_property(const SavedVerdict& saved, const st
 
 SavedVerdict verdict_beside(const std::filesystem::path& file) {
     const std::string name = file.filename();
-    const bool is_ours = name == failure_files::shrunk || name == failure_files::scenario ||
-                         name == failure_files::plain;
-    if (!is_ours) return {};
+    const bool is_of_failure = name == failure_files::shrunk || name == failure_files::scenario ||
+                               name == failure_files::plain;
+    if (!is_of_failure) return {};
     const Result<SavedVerdict> saved = read_verdict(FailureFolder(file.parent_path()));
     return saved ? *saved : SavedVerdict();
 }

@@ -33,7 +33,7 @@ std::optional<std::string> inert_fault_in(const std::string& setting) {
 // Returns the mistakes in --raft-option or, without any, those in the `option` lines.
 std::vector<Diagnostic> option_errors(const SimulationOptions& options,
                                       const std::vector<scenarios::Scenario>& files) {
-    const auto* adapter = options.guest == nullptr ? nullptr : &options.guest->raft().adapter();
+    const auto* adapter = options.raft().adapter();
     std::vector<Diagnostic> errors;
     for (const std::string& setting : options.saved.settings) {
         const std::optional<std::string> option = scenarios::raft_option_in(setting);
@@ -106,24 +106,20 @@ SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::
 // persistent workers, because it is slow to start.
 Result<void> fit_to_raft(SimulationOptions& options, std::vector<scenarios::Scenario>& scenarios,
                          const std::string& saved_by, host::Notifier& notifier) {
+    const scenarios::RaftUnderTest raft = options.raft();
     for (const scenarios::Scenario& scenario : scenarios)
-        warn_of_other_raft(scenario, options.raft(), notifier);
+        warn_of_other_raft(scenario, raft.name, notifier);
     if (auto errors = option_errors(options, scenarios); !errors.empty()) return errors;
     for (scenarios::Scenario& scenario : scenarios) {
         const SavedVerdict saved = verdict_beside(scenario.source.file);
         scenario.source.has_storm_limit |= saved.has_storm_limit;
-        if (options.guest == nullptr) continue;
-        keep_defaults(scenario, saved.defaults, &options.guest->raft());
         // A trace has no verdict beside it.
-        keep_switches(scenario, saved.saved_by.empty() ? saved_by : saved.saved_by,
-                      &options.guest->raft());
+        keep_defaults(scenario, saved.defaults, saved.saved_by.empty() ? saved_by : saved.saved_by,
+                      raft);
     }
-    if (options.guest == nullptr) {
-        options.left_out = keep_runnable_by_our_raft(scenarios);
-        return {};
-    }
-    options.left_out = options.guest->keep_runnable(scenarios, notifier);
-    if (options.guest->is_program())
+    options.left_out = options.guest ? options.guest->keep_runnable(scenarios, notifier)
+                                     : keep_runnable_by_our_raft(scenarios);
+    if (raft.is_program)
         options.persistent_workers = std::make_shared<workers::PersistentWorkers>();
     return {};
 }
@@ -170,25 +166,21 @@ Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) 
 // for the Raft to test. The caller adds the seed and the trace.
 scenarios::RunOptions run_options(const SimulationOptions& options) {
     scenarios::RunOptions run;
+    run.raft = options.raft();
+    if (options.guest) run.consensus = options.guest->factory();
     for (const std::string& setting : options.saved.settings)
         if (const auto kind =
                 inert_fault_in(setting).and_then(scenarios::value_for<scenarios::FaultKind>))
             run.inert.insert(*kind);
     // A student who hasn't reached part C would lose all state in a crash.
-    if (options.guest &&
-        scenarios::last_finished_part(options.guest->raft()) < scenarios::LabPart::persistence)
+    if (last_finished_part(run.raft) < scenarios::LabPart::persistence)
         run.inert.insert({scenarios::FaultKind::crash, scenarios::FaultKind::restart});
     run.max_events = options.saved.max_events.value_or(scenarios::default_max_events);
     run.strict = options.saved.strict;
     run.fail_idle = options.saved.fail_idle;
     run.known = options.saved.known;
     run.fail_on = options.saved.fail_on;
-    if (options.guest != nullptr) {
-        run.consensus = options.guest->factory();
-        run.raft = options.guest->title_and_hash();
-        run.guest = &options.guest->raft();
-        run.raft_flags = options.terms.flags();
-    }
+
     return run;
 }
 

@@ -42,11 +42,16 @@ struct SimulationOptions {
     // How plans and printed commands name the Raft.
     std::string raft_option;       // the options that select it, each after a space
     bool ignores_project = false;  // there is a project, but the runs lack its options
-    // Continues raft() in a plan, because the hash of a command misses what it imports.
+    // Continues the Raft's name in a plan, because the hash of a command misses what it imports.
     std::string sources_of_program;
 
-    // Returns the title and hash of the Raft to test; empty for ours.
-    std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
+    scenarios::RaftUnderTest raft() const {
+        return guest ? guest->under_test() : scenarios::RaftUnderTest();
+    }
+    // Returns where the command line finds the Raft. That is empty for ours.
+    scenarios::RaftSource source() const {
+        return guest ? guest->source() : scenarios::RaftSource();
+    }
 };
 
 // Returns the options with further known IDs, so that a run shows the failure behind them. It notes

@@ -80,8 +80,8 @@ std::string Plan::name_of_scenario(std::size_t index) const {
 
 std::string Plan::line_for_left_out(const scenarios::Exemption& scenario) const {
     return printable(fmt::format("not applicable to {}: {}: {}",
-                                 raft_title.empty() ? "Whitewater's own Raft" : raft_title,
-                                 scenario.what, scenario.reason));
+                                 scenarios::name_for_people(raft_title), scenario.what,
+                                 scenario.reason));
 }
 
 Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scenario>& scenarios,
@@ -91,9 +91,8 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
                                   fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
     for (const scenarios::Scenario& scenario : scenarios)
         plan.asks_for_snapshots |= features_of(scenario).contains(scenarios::Feature::snapshots);
-    const scenarios::GuestRaft* raft = options.guest ? &options.guest->raft() : nullptr;
-    if (raft != nullptr && raft->mixed() != nullptr) raft = raft->mixed();
-    plan.declared = features_declared_by(raft);
+    const scenarios::RaftUnderTest raft = options.raft();
+    plan.declared = features_declared_by(raft.has_old_version() ? raft.guest->mixed() : raft.guest);
     plan.options.known.insert_range(options.saved.known);
     plan.options.fail_on = options.saved.fail_on;
     plan.left_out = options.left_out;
@@ -104,9 +103,9 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
         return plan;
     }
     plan.ignores_project = options.ignores_project;
-    plan.raft = options.raft() + options.sources_of_program;
-    plan.raft_title = options.guest->title();
-    plan.raft_name = options.guest->raft().adapter().name();
+    plan.raft = raft.name + options.sources_of_program;
+    plan.raft_title = raft.title();
+    plan.raft_name = raft.adapter()->name();
     plan.raft_source = options.guest->option();
     plan.terms = options.terms;
     return plan;

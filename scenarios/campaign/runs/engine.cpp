@@ -49,10 +49,9 @@ void report_slow_seed(const CampaignRequest& campaign, const workers::SlowSeed& 
 
 // Prints what an adapter in a shared object has printed, because people debug it that way. The
 // output of a separate program is only stored with its failures.
-void pass_on_output(const workers::Outcome& outcome, const rafts::Guest* guest) {
+void pass_on_output(const workers::Outcome& outcome, const scenarios::RaftUnderTest& raft) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
-    if (!output.empty() && (guest == nullptr || !guest->is_program()))
-        tools::print_err_bytes(output);
+    if (!output.empty() && !raft.is_program) tools::print_err_bytes(output);
 }
 
 // Returns the answer for a run that killed its worker. The findings before the crash were lost with
@@ -127,7 +126,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
             outcome = workers::outcome_alone(
                 campaign.task, {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
-        pass_on_output(*outcome, options.guest.get());
+        pass_on_output(*outcome, options.raft());
         // With `has_slept`, the pool has already repeated the seed, and this is the second try.
         if (outcome->has_slept && !outcome->death)
             print_about_run(campaign, run, "slept for seconds, but not when it was rerun");
@@ -137,7 +136,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
                 : answer_of(*outcome);
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
-        result.raft = options.raft();
+        result.raft = options.raft().name;
         const bool has_only_listed_bugs =
             !answer.failures.empty() &&
             std::ranges::all_of(answer.failures, campaign.is_listed_bug);

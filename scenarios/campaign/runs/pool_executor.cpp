@@ -25,7 +25,7 @@ constexpr std::uint64_t persistent_batch = 2;
 RunResult result_in_new_process(const Scenario& scenario, const SimulationOptions& options) {
     const workers::Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
-    result.raft = options.raft();
+    result.raft = options.raft().name;
     return result;
 }
 
@@ -112,7 +112,7 @@ std::uint64_t PoolExecutor::events_for_other_seeds() const {
 }
 
 bool PoolExecutor::is_applicable(const Scenario& scenario) const {
-    return options_.guest == nullptr || options_.guest->raft().obstacle(scenario).empty();
+    return options_.raft().accepts(scenario);
 }
 
 sim::Trace PoolExecutor::record(const Scenario& scenario) {

@@ -284,18 +284,13 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     // The budgets assume that all servers have the same settings.
     const bool has_same_settings =
         std::ranges::none_of(scenario.steps, scenarios::new_settings_in) &&
-        (!options_.guest || options_.guest->raft().has_same_switches(scenario));
+        options_.raft().has_same_switches(scenario);
     if (!is_measured(assignment.seed) || !has_same_settings) {
         if (notes_features(assignment.seed))
             return simulate_with_features(scenario, task, assignment);
         return simulate(scenario, task, assignment);
     }
-    scenarios::Setup setup = scenario.setup;
-    if (options_.guest) {
-        Scenario fitted = scenario;
-        options_.guest->raft().fit(fitted);
-        setup = std::move(fitted.setup);
-    }
+    scenarios::Setup setup = options_.raft().setup_for(scenario);
     if (swarms_.front().has_files) setup = scenarios::with_slow_saves(setup);
     scenarios::RunMeter meter(setup, swarms_.front().missing, judge_for(task.options).traits);
     FeatureUseSink features(&meter);

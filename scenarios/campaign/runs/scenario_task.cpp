@@ -88,7 +88,7 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
     if (meter) answer.situations = meter->situations();
     if (keeper && !answer.result.findings.empty())
         answer.ingredients =
-            ingredients_of(answer.result, keeper->trace(), scenario.setup, options.guest);
+            ingredients_of(answer.result, keeper->trace(), scenario.setup, options.raft.guest);
     if (!task.is_recorded) return answer;
     trace.version = WHITEWATER_VERSION;
     answer.trace = recording.has_value() ? recording->file(trace) : to_binary(trace);
@@ -107,7 +107,7 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const workers::Assignment& assignment) {
     if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
-    if (task.wants_ingredients && !task.is_recorded && task.options.raft.empty()) {
+    if (task.wants_ingredients && !task.is_recorded && task.options.raft.is_ours()) {
         ScenarioTask quick = task;
         quick.wants_ingredients = false;
         ScenarioAnswer answer =

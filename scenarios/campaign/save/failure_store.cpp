@@ -130,7 +130,7 @@ void FailureStore::save(const FailedRun& failed, const RunResult* found) {
     const SimulationOptions options = outlasting_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
-    result.raft = options.raft();
+    result.raft = options.raft().name;
     // If it has passed this time, or was cut short, keep the original finding.
     if (result.findings.empty() || was_interrupted(result)) {
         result.verdict = failed.finding.verdict;

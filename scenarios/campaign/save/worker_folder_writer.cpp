@@ -15,7 +15,6 @@
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
-#include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "sim/base/words.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -35,7 +34,7 @@ namespace {
 WorkLimits limits_for(const SimulationOptions& options,
                       std::chrono::seconds time = time_of_a_stage) {
     WorkLimits limits{.runs = 50'000, .events = 200'000'000, .hangs = 6, .time = time};
-    if (options.guest != nullptr && options.guest->is_program()) {
+    if (options.raft().is_program) {
         limits.runs = 10'000;
         limits.events = 10'000'000;
     }
@@ -69,12 +68,12 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     scenarios::FailureOrigin origin{.options = without_setup_overrides(options.saved),
                                     .behind = options.undeclared};
     origin.raft_option = options.raft_option;
-    if (options.guest == nullptr) return origin;
-    origin.raft = options.raft();
-    origin.source = options.guest->source();
-    origin.raft_flags = options.terms.flags();
-    origin.defaults = defaults_of(&options.guest->raft());
-    origin.is_course_lab = scenarios::is_course_lab(options.guest->raft());
+    const scenarios::RaftUnderTest raft = options.raft();
+    origin.raft = raft.name;
+    origin.source = options.source();
+    origin.raft_flags = raft.flags;
+    origin.defaults = raft.option_defaults();
+    origin.is_course_lab = is_course_lab(raft);
     return origin;
 }
 

@@ -122,7 +122,7 @@ std::string title_of_plan(const Plan& plan) {
     subject.erase(0, subject.rfind('/') + 1);  // a long path would push the failures down
     if (plan.is_swarm)
         subject = plan.is_all_drawn(0) ? "random scenarios" : subject + " with random faults";
-    return fmt::format("{}: {}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft, subject,
+    return fmt::format("{}: {}{}", scenarios::name_for_people(plan.raft), subject,
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
 

@@ -38,14 +38,13 @@ Result<std::shared_ptr<rafts::Guest>> guest_upgraded_from(const std::string& nam
                                                           host::Notifier& notifier,
                                                           const std::string& directory) {
     rafts::Guest::keep_versions_apart();
-    const scenarios::RaftSource source =
-        options.guest ? options.guest->source() : scenarios::RaftSource();
+    const scenarios::RaftSource source = options.source();
     const Result<Base> opened =
         open_old_version(name, project_that_builds(source, directory), options, notifier);
     if (!opened) return opened.errors();
     const rafts::Guest& old_version = *opened->guest;
     // The hash of a command covers only the files that it names, and not what those import.
-    if (source.command.empty() && old_version.title_and_hash() == options.raft())
+    if (source.command.empty() && old_version.title_and_hash() == options.raft().name)
         notifier.note("note: the adapter of {} is the same file as the new one", name);
     return options.guest->upgraded_from(old_version, lasting_name_of(*opened));
 }

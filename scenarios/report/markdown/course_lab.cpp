@@ -131,12 +131,12 @@ Finding failing_part_after(LabPart last_finished) {
                     title_of_part(failing), std::string_view("ABCD").substr(0, count)));
 }
 
-bool is_course_lab(const GuestRaft& guest) {
-    return declared_lab_part(guest).has_value();
+bool is_course_lab(const RaftUnderTest& raft) {
+    return raft.guest != nullptr && declared_lab_part(*raft.guest).has_value();
 }
 
-LabPart last_finished_part(const GuestRaft& guest) {
-    return declared_lab_part(guest).value_or(LabPart::snapshots);
+LabPart last_finished_part(const RaftUnderTest& raft) {
+    return is_course_lab(raft) ? declared_lab_part(*raft.guest).value() : LabPart::snapshots;
 }
 
 std::string fit_to_lab(Scenario& scenario, LabPart last) {

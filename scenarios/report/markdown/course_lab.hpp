@@ -8,6 +8,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -29,10 +30,10 @@ bool has_failing_lab_part(const GuestRaft& guest);
 // Returns the finding that keeps the tests of such a solution from passing.
 Finding failing_part_after(LabPart last_finished);
 
-bool is_course_lab(const GuestRaft& guest);
+bool is_course_lab(const RaftUnderTest& raft);
 
 // Returns the last part that a solution has finished. Any other Raft counts as complete.
-LabPart last_finished_part(const GuestRaft& guest);
+LabPart last_finished_part(const RaftUnderTest& raft);
 
 // Returns a sentence such as "part C (persistence) is unfinished" if the scenario needs a later
 // part than `last`, or else an empty string. Before part B, it also turns off the liveness phase,

@@ -16,6 +16,7 @@
 #include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
@@ -99,9 +100,7 @@ class ReportText {
         return context_.rule_id.empty() ? run_.result.findings.front().id : context_.rule_id;
     }
 
-    std::string raft_name() const {
-        return run_.result.raft.empty() ? "Whitewater's own Raft" : run_.result.raft;
-    }
+    std::string raft_name() const { return name_for_people(run_.result.raft); }
 
     std::string title() const {
         const std::string raft = raft_name();

@@ -18,9 +18,8 @@ bool has_matching_file(const sim::FileTree& files, const std::vector<std::string
 
 }  // namespace
 
-std::set<std::string> matched_checked_fields(const GuestRaft* guest, const kv::Cluster& cluster) {
-    if (guest == nullptr) return {};
-    const sim::CheckedFiles checked = guest->checked_files();
+std::set<std::string> matched_checked_fields(const sim::CheckedFiles& checked,
+                                             const kv::Cluster& cluster) {
     std::set<std::string> names;
     for (const CheckedField& field : checked_fields) {
         if (!checked.contains(field.area)) continue;

@@ -8,7 +8,6 @@
 #include <string_view>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -24,8 +23,8 @@ inline constexpr std::array checked_fields = {
     CheckedField{DiskRots::Area::snapshot, "checked_snapshot"},
 };
 
-// Returns the names of the fields that match a file which some server had at a start. `guest`
-// may be null.
-std::set<std::string> matched_checked_fields(const GuestRaft* guest, const kv::Cluster& cluster);
+// Returns the names of the fields that match a file which some server had at a start.
+std::set<std::string> matched_checked_fields(const sim::CheckedFiles& checked,
+                                             const kv::Cluster& cluster);
 
 }  // namespace whitewater::scenarios

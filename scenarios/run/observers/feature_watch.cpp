@@ -214,10 +214,6 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
     bool has_heard_from_peer_ = false;
 };
 
-FeatureWatch::FeatureWatch(const GuestRaft* guest, const Scenario& scenario) : scenario_(scenario) {
-    if (guest != nullptr) traits_ = guest->adapter().traits();
-}
-
 kv::ConsensusFactory FeatureWatch::watching(kv::ConsensusFactory factory) {
     return [this, create = std::move(factory)](const raft::Settings& settings) {
         return std::make_unique<ReportingServer>(*this, settings, create(settings));

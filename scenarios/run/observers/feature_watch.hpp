@@ -12,6 +12,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "raft/guest/whitewater.h"
+#include "raft/invariants/judge/traits.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/substance.hpp"
 
@@ -38,8 +39,6 @@ using TimerWatches = std::array<TimerWatch, max_nodes + 1>;  // by the number of
 
 // Returns a hint for the adapter's author if the timers behave suspiciously, and "" otherwise.
 std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster);
-
-class GuestRaft;
 
 // The further names in RunFigures::asked and RunFigures::worked. They decide no verdict, but a
 // summary says which of them no run has. Saved results have them, so they never change.
@@ -69,8 +68,9 @@ inline constexpr std::array watched_requests = {
 
 class FeatureWatch {
   public:
-    // `guest` has the Raft's declarations, and may be null. `scenario` must outlive this object.
-    FeatureWatch(const GuestRaft* guest, const Scenario& scenario);
+    // `scenario` must outlive this object.
+    FeatureWatch(const raft::Traits& traits, const Scenario& scenario)
+        : scenario_(scenario), traits_(traits) {}
 
     // Returns a factory whose servers report to this object, which must outlive them.
     kv::ConsensusFactory watching(kv::ConsensusFactory factory);

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/run/setup/guest_raft.hpp"
-
 namespace whitewater::scenarios {
 
 namespace {
@@ -55,8 +53,7 @@ RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
 }
 
 Judge judge_for(const RunOptions& options) {
-    return {options.known, options.lightest_failure(), options.strict,
-            options.guest == nullptr ? raft::Traits{} : options.guest->adapter().traits()};
+    return {options.known, options.lightest_failure(), options.strict, options.raft.traits()};
 }
 
 }  // namespace whitewater::scenarios

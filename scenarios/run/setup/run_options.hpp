@@ -11,6 +11,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "kv/linearizability/checker.hpp"
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace/trace.hpp"
@@ -21,8 +22,6 @@ namespace whitewater::scenarios {
 // A run with a load needs about 50 bytes per event, and a run of this many events takes about half
 // a minute. That is enough for two hours of a busy cluster, or for three days of an idle one.
 inline constexpr std::uint64_t default_max_events = 100'000'000;
-
-class GuestRaft;
 
 // The death of the process in which a run took place.
 struct Abort {
@@ -44,8 +43,8 @@ struct RunOptions {
     linearizability::SearchBudget budget;
     bool strict = false;  // also fail if the store broke real-time order without a client noticing
     std::set<std::string> known;  // findings to ignore: IDs, names of checks, or old signatures
-    kv::ConsensusFactory consensus = kv::our_raft;
-    std::string raft;  // names the Raft under test: "libmine 1.4.0, 5f0c21ab"; empty: ours
+    kv::ConsensusFactory consensus = kv::our_raft;  // creates the servers of `raft`
+    RaftUnderTest raft;                             // each scenario is fitted to it
 
     // These callbacks may be empty.
     std::function<bool()> is_interrupted;             // called from time to time
@@ -57,9 +56,6 @@ struct RunOptions {
     std::optional<raft::Gravity> fail_on{};
     // If set, the run ends just before it would kill its process again, and has that finding.
     std::optional<Abort> abort{};
-    // The declarations of another Raft, to which each scenario is fitted. Null: the Raft is ours.
-    const GuestRaft* guest = nullptr;
-    std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
     bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
     kv::ClusterObserver* observer = nullptr;
     // Returns the factory of one run's applications. Only a scenario with the line `application`
@@ -71,7 +67,9 @@ struct RunOptions {
     sim::Seq inert_fault = 0;
     int lenient_before = 0;  // the steps before this line run as with `lenient on`
 
-    raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
+    raft::Gravity lightest_failure() const {
+        return fail_on.value_or(raft::default_fail_on(raft.name));
+    }
 };
 
 Judge judge_for(const RunOptions& options);

@@ -168,7 +168,7 @@ void Case::check_step(const scenarios::Step& step, Caller caller) {
                              "service, set Options::upgrade_from",
                              step.text),
                  caller);
-    if (const std::string reason = testing::obstacle_for_raft(scenario); !reason.empty())
+    if (const std::string reason = testing::run_options().raft.obstacle(scenario); !reason.empty())
         end_with(kind_of_obstacle(scenario), reason, caller);
     if (const std::vector<Diagnostic> mistakes = testing::mistakes_for_raft(scenario);
         !mistakes.empty())

@@ -64,7 +64,7 @@ class LiveCases final : public CaseSource {
         if (options_.state_machine)
             start_.setup.application =
                 fmt::format("{} in {}", class_name_in(options_.state_machine), shared.name);
-        const std::string obstacle = testing::obstacle_for_raft(start_);
+        const std::string obstacle = testing::run_options().raft.obstacle(start_);
         return obstacle.empty() ? Objection{}
                                 : shared.about_test(kind_of_obstacle(start_), obstacle);
     }

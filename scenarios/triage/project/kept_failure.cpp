@@ -182,19 +182,17 @@ Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
 }
 
 // Returns the first mistake that would keep a project's test from running with this Raft: an
-// unknown option, a wrong setting, or a kept failure that needs something the Raft lacks. `guest`
-// is null for our own Raft.
+// unknown option, a wrong setting, or a kept failure that needs something the Raft lacks.
 std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<KeptFailure>& kept,
-                                    const GuestRaft* guest) {
-    const raft::guest::Adapter* adapter = guest == nullptr ? nullptr : &guest->adapter();
+                                    const RaftUnderTest& raft) {
+    const raft::guest::Adapter* adapter = raft.adapter();
     for (const auto& [name, value] : project.options)
         if (const std::string mistake = option_mistake(adapter, name, value.text); !mistake.empty())
             return {value.mistake(mistake)};
     const auto mistakes_of = [&](const Scenario& form) -> std::vector<Diagnostic> {
         if (auto errors = missing_features(form); !errors.empty()) return errors;
-        const std::string obstacle = guest == nullptr ? "" : guest->obstacle(form);
-        if (obstacle.empty()) return option_mistakes(adapter, form);
-        return {{{form.source.file}, "this can't run, so remove it: " + obstacle, ""}};
+        if (raft.accepts(form)) return option_mistakes(adapter, form);
+        return {{{form.source.file}, "this can't run, so remove it: " + raft.obstacle(form), ""}};
     };
     for (const ProjectValue& setting : project.settings) {
         // A setting can only be checked within a scenario.
@@ -206,8 +204,8 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
     for (const KeptFailure& failure : kept)
         for (const KeptExample& example : failure.examples) {
             // Such an example runs with its own old version, and is checked once that is open.
-            const bool is_mixed = guest != nullptr && guest->mixed() != nullptr;
-            if (!example.source.upgrade_from.empty() && !is_mixed) continue;
+
+            if (!example.source.upgrade_from.empty() && !raft.has_old_version()) continue;
             for (const Scenario& form : example.forms)
                 if (auto errors = mistakes_of(form); !errors.empty()) return errors;
             if (const std::string mistake = mistake_in_needs(example, adapter); !mistake.empty())

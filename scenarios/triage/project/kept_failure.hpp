@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/report/verdict_file.hpp"
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/triage/project/project.hpp"
 
@@ -44,9 +45,8 @@ struct KeptFailure {
 Result<KeptExample> read_example(const std::string& folder);
 // Returns the failures in whitewater/failures, and those that [[known]] entries name elsewhere.
 Result<std::vector<KeptFailure>> read_kept_failures(const Project& project);
-// Returns the wrong settings, and the options and failures that don't fit this Raft. `guest` is
-// null for ours.
+// Returns the wrong settings, and the options and failures that don't fit this Raft.
 std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<KeptFailure>& kept,
-                                    const GuestRaft* guest);
+                                    const RaftUnderTest& raft);
 
 }  // namespace whitewater::scenarios

@@ -28,10 +28,8 @@ class Retrier {
     // failure.
     RetryResult run() {
         std::vector<Scenario> others = example_.forms;
-        for (Scenario& form : others) {
-            keep_defaults(form, example_.defaults, runner_.guest);
-            keep_switches(form, example_.saved_by, runner_.guest);
-        }
+        for (Scenario& form : others)
+            keep_defaults(form, example_.defaults, example_.saved_by, runner_.raft);
         const Scenario shortest = others.front();
         others.erase(others.begin());
         if (!reproduces_in({shortest})) {
@@ -165,7 +163,7 @@ JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) 
     const sim::Trace trace = executor({})->record(scenario);
     const auto observed = [&](const RunResult& run) -> ObservedRun {
         if (run.findings.empty()) return {run};
-        return {run, ingredients_of(run, trace, scenario.setup, guest)};
+        return {run, ingredients_of(run, trace, scenario.setup, raft.guest)};
     };
     const RerunFunction repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
         RunResult again;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "scenarios/run/setup/raft_under_test.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
@@ -23,7 +24,7 @@ struct JudgedRun {
 struct RetryRunner {
     // Returns an executor that has these IDs as further known findings.
     std::function<std::unique_ptr<Executor>(const std::set<std::string>&)> executor;
-    const GuestRaft* guest = nullptr;  // null: our Raft
+    RaftUnderTest raft{};
     // Called with the number of runs that may follow, if the first run doesn't show the failure.
     std::function<void(std::size_t)> announce_more = [](std::size_t) {};
 

@@ -32,7 +32,7 @@ std::vector<std::uint64_t> readings_in(const std::string& steps, std::uint64_t n
     raft.crash = [](void* server) { delete static_cast<ww_status*>(server); };
     GuestRaft guest(raft);
     RunOptions options;
-    options.guest = &guest;
+    options.raft.guest = &guest;
     options.consensus = guest.factory();
     readings.clear();
     play("nodes 1\nliveness off\nlenient on\n" + steps, options);

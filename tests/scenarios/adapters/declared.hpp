@@ -24,7 +24,7 @@ inline ww_raft declaring(std::uint64_t supports, std::uint64_t needs = 0) {
 
 inline RunResult run_as(const ww_raft& raft, const Scenario& scenario, RunOptions options = {}) {
     const GuestRaft guest(raft);
-    options.guest = &guest;
+    options.raft.guest = &guest;
     return run(scenario, options);
 }
 

@@ -67,8 +67,8 @@ std::string talk(const std::string& steps, std::function<void(ww_message&)> chan
     raft.crash = [](void* self) { delete static_cast<Talker*>(self); };
     GuestRaft guest(raft);
     RunOptions options;
-    options.guest = &guest;
-    options.raft = "talker";
+    options.raft.guest = &guest;
+    options.raft.name = "talker";
     options.consensus = guest.factory();
     const RunResult result =
         play("nodes 2\nliveness off\nlimit 1000s\n" + steps + "wait 5s\n", options);

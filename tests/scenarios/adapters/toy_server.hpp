@@ -51,8 +51,8 @@ struct ToyServer {
         ww_raft raft = described();
         raft.requests = script().requests;
         GuestRaft guest(raft);
-        options.guest = &guest;
-        options.raft = "toy";
+        options.raft.guest = &guest;
+        options.raft.name = "toy";
         options.consensus = guest.factory();
         return play("nodes 2\n" + steps, options);
     }

@@ -42,8 +42,8 @@ class ToyStore {
         raft.crash = [](void* store) { delete static_cast<ToyStore*>(store); };
         if (script().declare != nullptr) script().declare(raft);
         GuestRaft guest(raft);
-        options.guest = &guest;
-        options.raft = "toy";
+        options.raft.guest = &guest;
+        options.raft.name = "toy";
         options.consensus = guest.factory();
         return play("nodes 2\nliveness off\ndisk sync 5ms crash losing\n" + steps, options);
     }

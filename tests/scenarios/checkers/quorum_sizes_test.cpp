@@ -20,7 +20,7 @@ struct DeclaredRun {
         declared.quorum_count = 1;
         const GuestRaft guest(declared);
         RunOptions options;
-        options.guest = &guest;
+        options.raft.guest = &guest;
         options.trace = &trace;
         options.watch = [this](const kv::Cluster& cluster) {
             are_three_enough = cluster.membership().is_met_by(NodeSet::first(3));

@@ -43,7 +43,7 @@ class RaftWithAHabit final : public raft::Consensus {
 
 RunOptions with_habit(const RaftWithAHabit::Habit& habit) {
     RunOptions options;
-    options.raft = "another Raft";
+    options.raft.name = "another Raft";
     options.consensus = [habit](const raft::Settings& settings) {
         return std::make_unique<RaftWithAHabit>(settings, habit);
     };

@@ -149,7 +149,7 @@ TEST(Shrinker, KeepsWhatTheRaftNeeds) {
     EXPECT_EQ(Shrinker(ours).shrink(original).value().scenario.setup.nodes, 1U);
     const GuestRaft guest(declaring(0, WW_NEEDS_TWO_VOTERS));
     RunOptions options;
-    options.guest = &guest;
+    options.raft.guest = &guest;
     LocalExecutor other(options);
     EXPECT_EQ(Shrinker(other).shrink(original).value().scenario.setup.nodes, 3U);
 }

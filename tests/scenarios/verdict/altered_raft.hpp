@@ -37,7 +37,7 @@ class AlteredRaft final : public raft::Consensus {
 
 inline RunOptions options_with(const Alteration& alteration) {
     RunOptions options;
-    options.raft = "altered";
+    options.raft.name = "altered";
     options.consensus = [alteration](const raft::Settings& settings) {
         return std::make_unique<AlteredRaft>(settings, alteration);
     };

@@ -239,7 +239,7 @@ TEST(Advice, FailsOurRaftButNotAnotherOne) {
     options.fail_on = raft::Gravity::advice;
     EXPECT_EQ(run(scenario, options).findings.at(0).id, lenient.advice().front().id);
     options.fail_on.reset();
-    options.raft.clear();
+    options.raft.name.clear();
     EXPECT_EQ(run(scenario, options).verdict, Verdict::safety);
 }
 

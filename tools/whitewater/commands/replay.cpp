@@ -50,7 +50,7 @@ Result<FailureFile> random_run(const Parsed& parsed, campaign::Seeds seed,
     if (const auto opened = open_chosen_raft(parsed, options); !opened) return opened.errors();
     if (const auto added = add_old_version(options); !added) return added.errors();
     for (const std::string& setting : options.simulation.saved.settings)
-        if (options.simulation.guest != nullptr && setting.starts_with("mutation"))
+        if (setting.starts_with("mutation") && !options.simulation.raft().has_planted_bugs())
             return about("--set", "bugs can be planted only in Whitewater's own Raft");
     campaign::Plan plan;
     plan.is_swarm = true;

@@ -80,7 +80,7 @@ class Shrink {
     bool is_saved_failure(const FailureFile& file, const Shrunk& shrunk) const {
         const scenarios::SavedVerdict& saved = file.saved;
         return shrunk.finding.is_stored_as(saved.finding.id) &&
-               saved.raft.empty() == options_.raft().empty() &&
+               saved.raft.empty() == options_.raft().is_ours() &&
                saved.raft_flags == options_.terms.flags() && saved.options == options_.saved;
     }
 

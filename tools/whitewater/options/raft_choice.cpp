@@ -218,7 +218,7 @@ Result<void> open_chosen_raft(const Parsed& parsed, CommandOptions& options) {
     if (options.project != nullptr) {
         if (auto opened = open_raft_of(*options.project, parsed, options); !opened) return opened;
         const std::vector<Diagnostic> mistakes =
-            mistakes_in(*options.project, /*kept=*/{}, run_options(options.simulation).guest);
+            mistakes_in(*options.project, /*kept=*/{}, options.simulation.raft());
         return mistakes.empty() ? Result<void>() : mistakes;
     }
     if (names_raft(parsed) && !parsed.has("no-project"))
@@ -229,8 +229,7 @@ Result<void> open_chosen_raft(const Parsed& parsed, CommandOptions& options) {
 
 Result<void> add_old_version(CommandOptions& options, const std::string& directory) {
     campaign::SimulationOptions& simulation = options.simulation;
-    if (options.upgrade_from.empty() || (simulation.guest && simulation.guest->has_old_version()))
-        return {};
+    if (options.upgrade_from.empty() || simulation.raft().has_old_version()) return {};
     const auto guest =
         campaign::guest_upgraded_from(options.upgrade_from, simulation, console(), directory);
     if (!guest) return guest.errors();
@@ -248,9 +247,8 @@ std::optional<int> choose_raft(const Parsed& parsed, CommandOptions& options,
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
     if (const Result<Project> project = campaign::project_here();
         project && !raft_of(*project).is_empty()) {
-        const rafts::Guest* guest = options.simulation.guest.get();
-        options.digest.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
-        if (guest == nullptr || !campaign::is_raft_of(*project, guest->source()))
+        options.digest.ending = "; tested " + options.simulation.raft().title();
+        if (!campaign::is_raft_of(*project, options.simulation.source()))
             options.digest.ending += ", NOT the project's";
     }
     const Result<void> fitted =

@@ -55,8 +55,8 @@ void await_debugger_of_program() {
 
 // Pauses so that the user can set a breakpoint. A separate program needs a debugger of its own. A
 // Raft in this process stops the debugger that is attached, or else waits for one.
-void stop_for_debugger(const rafts::Guest* guest) {
-    if (guest != nullptr && guest->is_program()) return await_debugger_of_program();
+void stop_for_debugger(const scenarios::RaftUnderTest& raft) {
+    if (raft.is_program) return await_debugger_of_program();
     if (!has_debugger()) {
         print_err("  gdb -p {}\nAttach a debugger, and let it continue. Then press Enter here.\n",
                   ::getpid());
@@ -121,7 +121,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
         if (calls_seen++ != stop) return;  // without a `stop`, the run never pauses
         announce_stop(recorded, call, *event);
-        stop_for_debugger(options.simulation.guest.get());
+        stop_for_debugger(options.simulation.raft());
     });
     const scenarios::RunResult result = run_here(scenario, options_here);
     const std::string command = campaign::command_to_run(options.simulation, scenario.source.file,

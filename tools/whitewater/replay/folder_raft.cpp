@@ -42,12 +42,11 @@ RaftSource seen_from_here(const scenarios::SavedVerdict& saved, const fs::path& 
 }
 
 Diagnostic other_raft_error(const FailureFile& file) {
-    const bool is_ours = file.saved.raft.empty();
     return about(
         path_of_failure(file),
         fmt::format("this is a failure of {}, and not of the project's Raft; add --project "
                     "to try it with the project's, or --no-project for the former",
-                    is_ours ? "Whitewater's own Raft" : file.saved.raft));
+                    scenarios::name_for_people(file.saved.raft)));
 }
 
 // Opens the project's Raft, unless the failure is clearly another one's. A pass would then suggest
@@ -65,7 +64,7 @@ Result<void> open_project_for(const FailureFile& file, Parsed parsed, CommandOpt
         !file.saved.source.version.empty())
         parsed.options.try_emplace("raft-version", file.saved.source.version, false);
     if (auto opened = open_chosen_raft(parsed, options); !opened) return opened;
-    if (!has_source && !campaign::has_same_name(file.saved.raft, options.simulation.raft()))
+    if (!has_source && !campaign::has_same_name(file.saved.raft, options.simulation.raft().name))
         return other_raft_error(file);
     return {};
 }

@@ -268,7 +268,7 @@ class Replay {
             }
             shown = forms[tried];
             result = other;
-            result.raft = options_.simulation.raft();
+            result.raft = options_.simulation.raft().name;
             return false;
         });
         if (has_saved_failure(result))

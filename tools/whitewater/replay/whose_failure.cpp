@@ -78,19 +78,19 @@ Result<std::shared_ptr<rafts::Guest>> open_failed_raft(const FailureFile& failur
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const CommandOptions& options) {
     const scenarios::SavedVerdict& saved = failure.saved;
-    const campaign::SimulationOptions& simulation = options.simulation;
-    if (simulation.guest == nullptr || saved.raft == simulation.raft()) return false;
+    const scenarios::RaftUnderTest raft = options.simulation.raft();
+    if (raft.is_ours() || saved.raft == raft.name) return false;
     const scenarios::RaftSource& source = saved.source;
     // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
     // the project's.
     if (!saved.raft.empty() && source.is_empty()) return false;
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
     if (is_by_project && !source.file.starts_with('@'))
-        return !campaign::has_same_name(saved.raft, simulation.raft());
+        return !campaign::has_same_name(saved.raft, raft.name);
     const rafts::BuildRequest request = build_request_of(parsed);
     const bool is_chosen = names_raft(parsed) || is_by_project;
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
-    return !campaign::is_raft_of(campaign::project_for_raft(source), simulation.guest->source());
+    return !campaign::is_raft_of(campaign::project_for_raft(source), options.simulation.source());
 }
 
 // Compares the Raft of `options`, as the base, with the one that had the failure.
@@ -118,8 +118,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
     // its whole budget of events on that failure, so this needs a larger one.
     constexpr std::uint64_t budgets = 4;
-    const scenarios::RaftSource source =
-        options.guest ? options.guest->source() : scenarios::RaftSource();
+    const scenarios::RaftSource source = options.source();
     const Project project =
         campaign::project_of(source).value_or(campaign::project_for_raft(source));
     const Result<campaign::Base> opened = campaign::open_base(base, project, options, console());

@@ -36,10 +36,6 @@ campaign::Seeds fresh_seeds() {
     return {lowest + std::random_device()(), UINT64_MAX};
 }
 
-scenarios::LabPart last_part_of(const rafts::Guest& guest) {
-    return scenarios::last_finished_part(guest.raft());
-}
-
 class TestPlanner {
   public:
     TestPlanner(TestPlan& plan, Parsed parsed) : plan_(plan), parsed_(std::move(parsed)) {}
@@ -252,8 +248,7 @@ class TestPlanner {
     }
 
     void check_with_raft() {
-        errors_ =
-            mistakes_in(project_, plan_.kept, campaign::run_options(options_.simulation).guest);
+        errors_ = mistakes_in(project_, plan_.kept, options_.simulation.raft());
     }
 
     // A kept failure upgrades from the version with which it was found, whatever --upgrade-from
@@ -288,7 +283,8 @@ class TestPlanner {
             if (!opened) why_missing_[name] = opened.errors().front().message;
         }
         if (why_missing_.contains(name)) return {};
-        return mistakes_in(project_, {{.examples = {example}}}, &plan_.kept_upgrades[name]->raft());
+        return mistakes_in(project_, {{.examples = {example}}},
+                           plan_.kept_upgrades[name]->under_test());
     }
 
     // A failure was kept with its old version on a branch, which has since been squashed. Nobody
@@ -317,11 +313,10 @@ class TestPlanner {
         if (parsed_.has("base") && !base_)
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!has_base()) return;
-        const rafts::Guest* guest = options_.simulation.guest.get();
         // If the command line names the Raft, the project's `build` doesn't apply to its base.
-        const Project change = uses_raft_of_project(parsed_) || guest == nullptr
+        const Project change = uses_raft_of_project(parsed_)
                                    ? project_
-                                   : campaign::project_for_raft(guest->source());
+                                   : campaign::project_for_raft(options_.simulation.source());
         Result<campaign::Base> base =
             campaign::open_base(base_.text, change, options_.simulation, console());
         if (!base) summarize_failed_build("the base", base.errors().front());
@@ -332,8 +327,8 @@ class TestPlanner {
         if (const std::optional<campaign::Base> opened = checked(std::move(base), base_)) {
             // Otherwise, a change that breaks a student's persist() would only skip part C, and
             // pass.
-            if (guest != nullptr && opened->guest != nullptr &&
-                last_part_of(*guest) < last_part_of(*opened->guest))
+            if (last_finished_part(options_.simulation.raft()) <
+                last_finished_part(opened->guest->under_test()))
                 errors_.push_back(
                     base_.mistake("a part of the lab that works in the base has stopped working"));
             options_.simulation.base = opened->guest;
@@ -381,8 +376,7 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
     left_out.insert_range(left_out.begin(), plan.why_untried);
     // Each random scenario has clients, which a student's Raft serves only from part B on.
-    const rafts::Guest* guest = plan.options.guest.get();
-    if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)
+    if (last_finished_part(plan.options.raft()) == scenarios::LabPart::elections)
         plan.searches = false;
 
     // The settings of the command line come last, so they win.

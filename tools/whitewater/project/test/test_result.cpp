@@ -74,7 +74,7 @@ using Status = campaign::ListedFailure::Status;
 
 std::string title_of_test(const TestPlan& plan) {
     const campaign::Seeds seeds = *plan.search.seeds;
-    std::string title = plan.options.guest ? plan.options.guest->title() : "Whitewater's own Raft";
+    std::string title = plan.options.raft().title();
     if (plan.options.base) title += " against " + plan.base.title;
     title += fmt::format(": {}, {}", counted(plan.kept.size(), "kept failure"),
                          counted(plan.scenarios.size(), "scenario"));
@@ -117,7 +117,7 @@ void suggest_base(const TestPlan& plan, campaign::Digest& digest) {
         return failure.runs > 0 && failure.needs_attention();
     };
     if (std::ranges::none_of(digest.failures, needs_attention)) return;
-    if (guest == nullptr || plan.has_fresh_seeds || scenarios::is_course_lab(guest->raft())) return;
+    if (guest == nullptr || plan.has_fresh_seeds || is_course_lab(guest->under_test())) return;
     (plan.release.empty() ? digest.reminders : digest.notes)
         .emplace_back("to fail only on what a change introduces, add a base, such as --base HEAD^");
 }

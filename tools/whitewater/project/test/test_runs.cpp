@@ -212,7 +212,7 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
                 "  if you have fixed it, remove its [[known]] entry to shorten this check\n",
                 example.folder, runs);
     };
-    return try_again(example, {executor, campaign::run_options(options).guest, announce_more});
+    return try_again(example, {executor, options.raft(), announce_more});
 }
 
 // Runs the project's scenario files. As with `run`, a scenario's only run fails if it is vacuous,

@@ -248,7 +248,7 @@ std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scr
 void add_unreached_changes(const TestPlan& plan, TestRuns& runs,
                            const campaign::CampaignFolder& folder, campaign::Digest& digest) {
     if (!plan.base.sources || digest.runs == 0 || plan.options.is_interrupted()) return;
-    if (scenarios::is_course_lab(plan.options.guest->raft())) return;  // its builder can't count
+    if (is_course_lab(plan.options.raft())) return;  // its builder can't count
     const fs::path scratch = fs::absolute(folder.path()) / ".whitewater-coverage";
     std::string obstacle;
     try {
