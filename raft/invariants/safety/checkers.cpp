@@ -139,17 +139,4 @@ Violation Checkers::violation_at_event(Check check, ViolationDetails details) {
     return violation;
 }
 
-// Keeps what is not committed, because later entries may still be compared with it.
-void Checkers::prune(Index first_kept) {
-    first_kept_ = std::max(first_kept_, std::min(first_kept, next(committed_.last().index)));
-    entries_.prune(first_kept_);
-    states_.prune(first_kept_);
-    committed_.prune(first_kept_);
-    committed_in_.prune(first_kept_);
-    for (ObservedServer& s : servers_) {
-        s.log.prune(first_kept_);
-        s.disk.prune(first_kept_);
-    }
-}
-
 }  // namespace whitewater::raft

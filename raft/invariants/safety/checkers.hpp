@@ -96,7 +96,6 @@ class Checkers {
     void acknowledged(EntryId entry, NodeId by, Access access);
     void crashed(ObservedServer& server);
     void converged(NodeSet nodes);
-    void prune(Index first_kept);
     void read_covers_writes(const ServedRead& read);
     void read_is_confirmed(const ServedRead& read);
     void requested(const MemberRequest& request);
@@ -388,7 +387,6 @@ class Checkers {
     Index last_acknowledged_;                     // the last committed entry that was acknowledged
     Index last_written_;                          // the same without reads
     std::vector<AcknowledgedWrite> uncommitted_;  // acknowledged, but not committed so far
-    Index first_kept_{1};
 
     EntryId first_entries_;  // the last of those that each new server writes by itself
     std::optional<MemberRequest>

@@ -72,16 +72,11 @@ bool DurableState::had_in_its_term(EntryId entry) const {
 
 void DurableState::recovered(Term term, NodeId vote) {
     changes_.clear();
-    recovered_snapshot({});
+    log_.restart({});
+    covered_ = last_written_ = {};
     term_ = term;
     vote_ = vote;
     term_before_ = {};
-}
-
-void DurableState::recovered_snapshot(Index last) {
-    log_.restart(last);
-    covered_ = last;
-    last_written_ = last;
 }
 
 void DurableState::recovered_entry(EntryId entry) {

@@ -34,10 +34,8 @@ class DurableState {
     void persisted(Token token);
 
     // The server restarted and read this term and vote from its disk, so they are durable. Call
-    // recovered_entry() for each entry of the log that it read, after recovered_snapshot() if the
-    // log starts after a snapshot.
+    // recovered_entry() for each entry of the log that it read.
     void recovered(Term term, NodeId vote);
-    void recovered_snapshot(Index last);
     void recovered_entry(EntryId entry);
     // Does the same for the entries of `log` up to `last`. REQUIRES: their terms are below term().
     void recovered_entries(const TermRuns& log, Index last);
@@ -64,7 +62,6 @@ class DurableState {
     // Returns the last durable index that no queued truncation removes. A crash must not lose it.
     Index last_safe_from_crash() const;
 
-    void prune(Index first_kept) { log_.prune(first_kept); }
     // Returns the number of changes that occupy memory.
     std::size_t allocated() const { return changes_.size(); }
 

@@ -123,10 +123,9 @@ struct ObservedServer {
     VotesForCandidate votes;
     Term requested_in;  // the latest term in which it sent requests as a candidate or leader
 
-    EntryId must_recover;          // the last entry that its disk must still have after a crash
-    bool is_disk_damaged = false;  // then it needn't recover anything
-    bool is_recovering = false;    // until the entry `recovering_to` is observed
-    Index recovering_to;           // the last entry that it said it has recovered
+    EntryId must_recover;        // the last entry that its disk must still have after a crash
+    bool is_recovering = false;  // until the entry `recovering_to` is observed
+    Index recovering_to;         // the last entry that it said it has recovered
 
     AcksByFollower followers;  // while this server leads
 

@@ -96,18 +96,9 @@ void SafetyChecker::crashed(NodeId node) {
     checkers_->crashed(checkers_->server(node));
 }
 
-void SafetyChecker::disk_damaged(NodeId node) {
-    CHECK(is_node(node), "{} is not a server", name_of(node));
-    checkers_->server(node).is_disk_damaged = true;
-}
-
 void SafetyChecker::converged(NodeSet nodes, Time now, std::uint64_t event) {
     checkers_->set_event(now, event);
     checkers_->converged(nodes);
-}
-
-void SafetyChecker::prune(Index first_kept) {
-    checkers_->prune(first_kept);
 }
 
 std::string SafetyChecker::known_cause_of(Symptom symptom) const {

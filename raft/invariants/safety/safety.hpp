@@ -147,7 +147,7 @@ enum class Symptom : std::uint8_t {
 //
 // An observation costs some tens of nanoseconds and, in the long run, no allocation. Memory grows
 // by 48 bytes per log entry, however many servers have the entry, until all voters have it in a
-// snapshot or you call prune().
+// snapshot.
 class SafetyChecker {
   public:
     // Takes the first configuration. The observation `configured` reports later ones.
@@ -196,17 +196,9 @@ class SafetyChecker {
     // REQUIRES: is_node(node).
     void crashed(NodeId node);
 
-    // Reports that a server's disk lost or damaged durable data. The server isn't blamed if data
-    // is missing when it recovers next. REQUIRES: is_node(node).
-    void disk_damaged(NodeId node);
-
     // Reports that the run is over and that all running servers, `nodes`, have the same log and
     // state. Checks that these contain every acknowledged write.
     void converged(NodeSet nodes, Time now, std::uint64_t event);
-
-    // Frees the memory for committed entries before `first_kept`, which are no longer checked.
-    // REQUIRES: every disk has a snapshot that covers them.
-    void prune(Index first_kept);
 
     // Returns the violations found so far.
     const Findings& findings() const { return *findings_; }

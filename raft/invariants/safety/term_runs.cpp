@@ -64,18 +64,6 @@ void TermRuns::restart(Index base) {
     last_ = base;
 }
 
-void TermRuns::prune(Index first_kept) {
-    base_ = std::max(base_, std::min(previous(first_kept), last_));
-    runs_.resize(size_);
-    const auto begin = runs_.begin();
-    auto kept = begin;
-    while (kept != runs_.end() && kept + 1 != runs_.end() && (kept + 1)->first <= next(base_)) {
-        ++kept;
-    }
-    runs_.erase(begin, kept);
-    size_ = runs_.size();
-}
-
 TermRuns TermRuns::tail(Index base) const {
     TermRuns copy;
     copy.restart(std::min(std::max(base, base_), last_));

@@ -36,9 +36,6 @@ class TermRuns {
     // Empties the log. It then starts after `base`.
     void restart(Index base);
 
-    // Forgets the entries before `first_kept`. holds() is then true for any entry there.
-    void prune(Index first_kept);
-
     // Returns a copy of the log after `base`.
     TermRuns tail(Index base) const;
 
@@ -62,9 +59,6 @@ class TermRuns {
     EntryId last() const { return {size_ == 0 ? Term{} : runs_[size_ - 1].term, last_}; }
     // Returns the last index before the known part of the log.
     Index base() const { return base_; }
-
-    // Returns the number of runs that occupy memory.
-    std::size_t allocated() const { return runs_.size(); }
 
     // Returns the first index after both bases at which the logs differ. If one is a prefix of the
     // other, that is one past its end. Cost: one lookup per term that they don't share.

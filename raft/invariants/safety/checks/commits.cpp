@@ -48,7 +48,7 @@ namespace whitewater::raft {
 // committed in later terms. Cost: one lookup.
 void Checkers::leader_completeness_at_election(const ObservedServer& s) {
     const Index last = committed_in_.last_before(s.term);
-    if (last <= committed_.base()) return;
+    if (last == Index{}) return;
     count_comparison(Check::leader_completeness);
     const EntryId required = committed_at(last);
     if (s.log.holds(required)) return;

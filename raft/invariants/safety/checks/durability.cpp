@@ -36,11 +36,10 @@ void Checkers::note_committed(EntryId entry, Access access) {
 }
 
 // Returns the last committed entry that was acknowledged. But if n3 lacks both the write in entry 3
-// and the read in entry 4, the write matters more. REQUIRES: last_acknowledged_ >
-// committed_.base().
+// and the read in entry 4, the write matters more. REQUIRES: there is such an entry.
 Checkers::AcknowledgedWrite Checkers::last_to_require_of(const ObservedServer& s) const {
     if (last_written_ == last_acknowledged_ ||
-        (last_written_ > committed_.base() && !s.log.holds(committed_at(last_written_))))
+        (last_written_ > Index{} && !s.log.holds(committed_at(last_written_))))
         return {committed_at(last_written_), {}, Access::write};
     return {committed_at(last_acknowledged_), {}, Access::read};
 }
@@ -83,7 +82,7 @@ void Checkers::durability_at_election(const ObservedServer& s) {
         });
     };
     const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
-    if (must_have_last && last_acknowledged_ > committed_.base()) {
+    if (must_have_last && last_acknowledged_ > Index{}) {
         count_comparison(Check::durability);
         const AcknowledgedWrite last = last_to_require_of(s);
         if (!s.log.holds(last.entry)) report_loss(last);
@@ -135,7 +134,7 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
         if (is_state_known && s.applied < write.entry.index)
             report_loss(write, "converged_state", "state");
     };
-    if (last_acknowledged_ > committed_.base()) require(last_to_require_of(s));
+    if (last_acknowledged_ > Index{}) require(last_to_require_of(s));
     for (const AcknowledgedWrite& write : uncommitted_) require(write);
 }
 

@@ -217,7 +217,7 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     const Election* election = election_in(s.term);
     if (election == nullptr || election->leader == s.self) return;
     const ObservedServer& leader = server(election->leader);
-    if (!leader.leads_in(s.term) || from <= leader.log.base()) return;
+    if (!leader.leads_in(s.term) || from == Index{}) return;
     count_comparison(Check::removes_only_conflicts);
     const EntryId removed = entry_at(s.log, from);
     if (!leader.log.holds(removed)) return;

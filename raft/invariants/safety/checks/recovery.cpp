@@ -53,13 +53,10 @@ void Checkers::crashed(ObservedServer& s) {
 void Checkers::recovered(ObservedServer& s, const Observation& o) {
     crashed(s);
     const Index last = s.disk.last_safe_from_crash();
-    s.must_recover = s.is_disk_damaged ? EntryId{} : entry_at(s.disk.log(), last);
+    s.must_recover = entry_at(s.disk.log(), last);
     s.must_keep = entry_at(s.disk.log(), std::min(last, s.promised));
-    if (!s.is_disk_damaged) {
-        monotonic_term(s, o.term);
-        durable_state_recovered(s, {o.term, o.peer});
-    }
-    s.is_disk_damaged = false;
+    monotonic_term(s, o.term);
+    durable_state_recovered(s, {o.term, o.peer});
     if (std::exchange(s.has_started, true) && o.term > s.disk.term() && !s.certain_term)
         s.certain_term = s.disk.term();
     s.term = s.written_term = s.started_in = o.term;
@@ -77,15 +74,8 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
     finish_recovery_if_complete(s);
 }
 
-// Takes in an entry that was read from the disk and so is durable. The log may start later than at
-// index 1, but only if all entries before its start were pruned: every server has those in a
-// snapshot.
+// Takes in an entry that was read from the disk and so is durable.
 [[gnu::noinline]] void Checkers::recovered_entry(ObservedServer& s, const Observation& o) {
-    if (s.log.last().index == Index{} && o.entry.index <= first_kept_) {
-        s.applied = s.commit = previous(o.entry.index);
-        s.log.restart(s.commit);
-        s.disk.recovered_snapshot(s.commit);
-    }
     const bool is_in_snapshot = o.entry.index <= s.commit;
     if (!is_in_snapshot && contiguous_log(s, o.entry)) {
         record_entry(s, o.entry, o.hash);

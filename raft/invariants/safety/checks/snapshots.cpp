@@ -10,8 +10,7 @@ namespace whitewater::raft {
 // If nobody knows what is committed, the snapshot has to say it: it may be loaded later.
 void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
     discover_commit(s, o.entry);
-    if (!has(committed_log) && s.log.holds(o.entry) && s.log.base() <= committed_.last().index)
-        committed_.extend_from(s.log, o.entry.index);
+    if (!has(committed_log) && s.log.holds(o.entry)) committed_.extend_from(s.log, o.entry.index);
     if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
     snapshot_members(s, o);
     s.snapshot = o.entry.index;
@@ -31,7 +30,7 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     const Index from = std::min(TermRuns::first_difference(s.log, covered), next(last));
     if (from <= s.log.last().index) remove_from(s, from);
     // A restart must not take one step for each term that the cluster ever had.
-    if (s.is_recovering && s.log.last().index == Index{} && covered.base() == Index{}) {
+    if (s.is_recovering && s.log.last().index == Index{}) {
         const Index older = covered.last_before(std::min(o.entry.term, s.disk.term()));
         if (older < last) {
             s.log.extend_from(covered, older);

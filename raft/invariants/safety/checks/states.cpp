@@ -23,7 +23,7 @@ namespace whitewater::raft {
 // as well. Returns true if they agree. Cost: one lookup.
 bool Checkers::state_machine_safety_of_commits(const ObservedServer& s, EntryId entry) {
     const EntryId end = committed_.last();
-    if (end.index == committed_.base()) return true;  // there is nothing to compare with
+    if (end.index == Index{}) return true;  // there is nothing to compare with
     count_comparison(Check::state_machine_safety);
     const bool is_inside = entry.index <= end.index;
     if (is_inside ? committed_.holds(entry) : s.log.holds(end)) return true;

@@ -129,7 +129,7 @@ TEST(DurableState, RemembersTheLastRecoveredIndexOfThePreviousTerm) {
     state.persisted({1});
     EXPECT_EQ(state.last_in({2}), Index{1});
     state.recovered({4}, nobody);
-    state.recovered_snapshot({9});
+    state.recovered_entry({{1}, {9}});
     state.persisting({{1}, {5}, nobody, {9}});
     state.persisted({1});
     EXPECT_EQ(state.last_in({4}), Index{9});
@@ -144,18 +144,6 @@ TEST(DurableState, FreesMemoryEvenIfAWriteIsAlwaysInFlight) {
         EXPECT_LE(state.allocated(), 130U);
     }
     EXPECT_EQ(state.last(), Index{999});
-}
-
-TEST(DurableState, HoldsWhatASnapshotCovers) {
-    DurableState state;
-    state.recovered({2}, nobody);
-    state.recovered_snapshot({9});
-    EXPECT_TRUE(state.holds({{1}, {9}}));
-    EXPECT_EQ(state.last(), Index{9});
-    state.recovered_entry({{2}, {10}});
-    EXPECT_TRUE(state.holds({{1}, {9}}));
-    EXPECT_TRUE(state.holds({{2}, {10}}));
-    EXPECT_FALSE(state.holds({{2}, {11}}));
 }
 
 TEST(DurableState, ATermThatOvertakesEntriesWasEnteredWithThem) {

@@ -243,17 +243,5 @@ TEST(MonotonicTerm, AcceptsARestartThatForgetsATermThatWasNotDurable) {
     EXPECT_EQ(harness.safety.comparisons(Check::monotonic_term), 4U);
 }
 
-TEST(MonotonicTerm, AcceptsARestartThatForgetsTheTermOfADamagedDisk) {
-    CheckerHarness harness;
-    harness.term(n1, 4);
-    harness.sync(n1);
-    harness.crash(n1);
-    harness.safety.disk_damaged(n1);
-    harness.disk(n1) = {};
-    harness.recover(n1);
-    harness.term(n1, 1);
-    EXPECT_EQ(harness.broken(), "");
-}
-
 }  // namespace
 }  // namespace whitewater::raft::elections_test

@@ -245,6 +245,13 @@ TEST(RemovesOnlyConflicts, DoesNotCompareWithALeaderThatCrashed) {
     EXPECT_EQ(harness.safety.comparisons(Check::removes_only_conflicts), 0U);
 }
 
+TEST(RemovesOnlyConflicts, DoesNotCompareIndexZero) {
+    CheckerHarness harness;
+    harness.elect(n1, 1, n2);
+    harness.observe({.kind = ObservationKind::truncated, .node = n2});
+    EXPECT_EQ(harness.safety.comparisons(Check::removes_only_conflicts), 0U);
+}
+
 TEST(KeepsCommitted, ReportsTheRemovalOfACommittedEntry) {
     CheckerHarness harness;
     harness.elect(n1, 1, n2);

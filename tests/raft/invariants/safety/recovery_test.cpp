@@ -159,25 +159,6 @@ TEST(DurableStateRecovered, AcceptsATruncationThatReachedTheDiskInTime) {
     EXPECT_EQ(harness.safety.comparisons(Check::durable_state_recovered), 1U);
 }
 
-TEST(DurableStateRecovered, AcceptsOneRestartWithoutDataAfterDiskDamage) {
-    CheckerHarness harness;
-    harness.append(n1, 1);
-    harness.term(n1, 2);
-    harness.voted(n1, n2);
-    harness.sync(n1);
-    harness.crash(n1);
-    harness.safety.disk_damaged(n1);
-    harness.disk(n1) = {};
-    harness.recover(n1);
-    EXPECT_EQ(harness.broken(), "");
-    harness.append(n1, 1);
-    harness.sync(n1);
-    harness.crash(n1);
-    harness.disk(n1) = {};
-    harness.recover(n1);
-    EXPECT_EQ(harness.broken(), "durable_state_recovered ");
-}
-
 // A crash clears the server's role, its commit and applied indexes, and what it knew of followers.
 TEST(Crash, ClearsWhatWasOnlyInMemory) {
     CheckerHarness harness;

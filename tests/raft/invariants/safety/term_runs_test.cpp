@@ -24,7 +24,7 @@ struct PlainLog {
     }
 };
 
-// Appends, truncates, and prunes at random. Terms may decrease, as they can in a broken Raft.
+// Appends, truncates, and takes tails at random. Terms may decrease, as they can in a broken Raft.
 std::pair<TermRuns, PlainLog> grown_at_random() {
     TermRuns runs;
     PlainLog plain;
@@ -43,7 +43,7 @@ std::pair<TermRuns, PlainLog> grown_at_random() {
         } else {
             const auto first = *rc::gen::inRange<std::uint64_t>(1, plain.last() + 3);
             plain.base = std::max(plain.base, std::min(first - 1, plain.last()));
-            runs.prune({first});
+            runs = runs.tail({first - 1});
         }
     }
     return {runs, plain};
@@ -147,15 +147,6 @@ TEST(TermRuns, FindsTheLastEntryBeforeATerm) {
     }));
 }
 
-TEST(TermRuns, KeepsNothingIfAllEntriesArePruned) {
-    TermRuns runs;
-    runs.extend({1}, {3});
-    runs.prune({10});
-    EXPECT_EQ(runs.base(), Index{3});
-    runs.extend({2}, {4});
-    EXPECT_EQ(runs.term_at({4}), Term{2});
-}
-
 TEST(TermRuns, IsEmptyAfterARestart) {
     TermRuns runs;
     runs.extend({1}, {3});
@@ -165,15 +156,6 @@ TEST(TermRuns, IsEmptyAfterARestart) {
     runs.extend({2}, {1});
     EXPECT_EQ(runs.term_at({1}), Term{2});
     EXPECT_EQ(runs.term_at({2}), Term{});
-}
-
-TEST(TermRuns, FreesMemoryWhenItIsPruned) {
-    TermRuns runs;
-    for (std::uint64_t i = 1; i <= 1000; ++i) {
-        runs.extend({i}, {i});
-        if (i > 10) runs.prune({i - 10});
-        EXPECT_LE(runs.allocated(), 12U);
-    }
 }
 
 TEST(TermRuns, HasAnEmptyTailAfterItsEnd) {
