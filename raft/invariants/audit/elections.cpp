@@ -2,7 +2,8 @@
 #include <algorithm>
 
 #include "raft/invariants/audit/auditors.hpp"
-#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
+#include "raft/invariants/safety/quorums.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -7,8 +7,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
+#include "raft/invariants/safety/quorums.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -20,9 +20,7 @@ bool has_copy(const ObservedServer& server, EntryId entry) {
 
 // Returns true if no correct election can lose the entry (§3.6.2).
 bool is_safe(EntryId entry, const ObservedCluster& cluster) {
-    NodeSet holders;
-    for (const ObservedServer& server : cluster.servers.subspan(1))
-        if (server.disk.holds(entry)) holders.insert(server.self);
+    const NodeSet holders = cluster.durable_holders(entry, NodeSet::first(max_nodes));
     return cluster.committed.holds(entry) && cluster.can_commit(holders, entry.index) &&
            cluster.committed_in.term_at(entry.index) == entry.term;
 }
@@ -31,7 +29,7 @@ bool is_safe(EntryId entry, const ObservedCluster& cluster) {
 // learner's copy, so a learner's loss explains only violations in which it is involved.
 bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
                     const ObservedCluster& cluster) {
-    return !cluster.voters_from || cluster.voters_from(entry.index).contains(server) ||
+    return cluster.voters_from(entry.index).contains(server) ||
            std::ranges::contains(harm.involved, server);
 }
 
@@ -128,11 +126,8 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
     const EntryId entry = rule.entries.front();
     if (!hazard.covers(entry)) return false;
     if (hazard.stake != AtRisk::promised_entries) return true;
-    // Count the real copies, and those that known hazards have promised. `servers` is indexed by
-    // node, so its first element is unused.
-    NodeSet counted;
-    for (const ObservedServer& server : cluster.servers.subspan(1))
-        if (server.disk.holds(entry)) counted.insert(server.self);
+    // Count the real copies, and those that known hazards have promised.
+    NodeSet counted = cluster.durable_holders(entry, NodeSet::first(max_nodes));
     for (const Hazard& other : hazards_)
         if (other.stake == AtRisk::promised_entries && other.covers(entry))
             counted.insert(other.server);

@@ -2,14 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
 #include "raft/invariants/safety/findings.hpp"
-#include "raft/invariants/safety/observed_server.hpp"
+#include "raft/invariants/safety/observed_cluster.hpp"
 #include "raft/invariants/safety/safety.hpp"
 
 namespace whitewater::raft {
@@ -57,16 +55,6 @@ std::string harm_behind(const Violation& violation, const std::vector<ExcusedVio
 // `event` is the history's last answer, and `servers` gave the answers.
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
                                   const std::vector<ExcusedViolation>& excused);
-
-// The cluster at one moment, as the checkers know it.
-struct ObservedCluster {
-    std::span<const ObservedServer> servers;  // by node
-    const TermRuns& committed;
-    const TermRuns& committed_in;  // for each index, the term in which it was committed
-    std::function<bool(NodeSet, Index)> can_commit;  // true if copies at these servers suffice
-    // Returns the voters of the configuration at this index, and of all later ones.
-    std::function<NodeSet(Index)> voters_from{};
-};
 
 // The hazards of one run: broken rules that `--known` covers, and that may later break a safety
 // property. Most do no harm: n2 acknowledges entry 7 too early, but has it on disk a moment later.

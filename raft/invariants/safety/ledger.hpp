@@ -1,6 +1,8 @@
 // Judges the violations of one run as the checkers report them.
 #pragma once
 
+#include <array>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <set>
@@ -42,7 +44,8 @@ class Ledger {
 
     Traits traits;
     Findings findings;
-    std::shared_ptr<Causes> causes;  // null unless a run is being explained
+    std::array<std::uint64_t, check_count> comparisons{};  // see SafetyChecker::comparisons()
+    std::shared_ptr<Causes> causes;                        // null unless a run is being explained
 
   private:
     KnownHazards known_hazards_;

@@ -17,34 +17,37 @@
 
 namespace whitewater::raft {
 
-// A set of the things that a Raft reports to the checkers, such as its roles or its commits.
-class EvidenceSet {
+// A set of the values of an enumeration. REQUIRES: they are below 32.
+template <class Enum>
+class EnumSet {
   public:
-    constexpr EvidenceSet() = default;
-    constexpr EvidenceSet(std::initializer_list<Evidence> members) {
-        for (const Evidence evidence : members) insert(evidence);
+    constexpr EnumSet() = default;
+    constexpr EnumSet(std::initializer_list<Enum> members) {
+        for (const Enum member : members) insert(member);
     }
-    constexpr void insert(Evidence evidence) {
-        bits_ |= std::uint32_t{1} << static_cast<std::uint32_t>(evidence);
+    constexpr void insert(Enum member) {
+        bits_ |= std::uint32_t{1} << static_cast<std::uint32_t>(member);
     }
-    constexpr bool contains(Evidence evidence) const {
-        return !(*this & EvidenceSet{evidence}).is_empty();
-    }
+    constexpr bool contains(Enum member) const { return !(*this & EnumSet{member}).is_empty(); }
     constexpr bool is_empty() const { return bits_ == 0; }
 
-    friend constexpr EvidenceSet operator&(EvidenceSet a, EvidenceSet b) {
+    friend constexpr EnumSet operator&(EnumSet a, EnumSet b) {
         a.bits_ &= b.bits_;
         return a;
     }
-    friend constexpr EvidenceSet operator|(EvidenceSet a, EvidenceSet b) {
+    friend constexpr EnumSet operator|(EnumSet a, EnumSet b) {
         a.bits_ |= b.bits_;
         return a;
     }
-    friend constexpr bool operator==(EvidenceSet, EvidenceSet) = default;
+    friend constexpr bool operator==(EnumSet, EnumSet) = default;
 
   private:
     std::uint32_t bits_ = 0;
 };
+
+// The things that a Raft reports to the checkers, such as its roles or its commits.
+using EvidenceSet = EnumSet<Evidence>;
+using ObservationKinds = EnumSet<ObservationKind>;
 
 // The evidence that the checkers need to know which entries are committed.
 inline constexpr EvidenceSet committed_log{Evidence::roles, Evidence::log, Evidence::commits};
@@ -148,6 +151,8 @@ struct CheckRow {
     Gravity gravity{};       // of its worst violation; a variant or a situation may be lighter
     Harms leads_to{};        // directly; see harms_of()
     Precedence precedence{};
+    // The observations that a standalone check gets (checks/checker.hpp); empty for any other
+    ObservationKinds watches{};
 };
 
 namespace check_table {
@@ -245,10 +250,12 @@ inline constexpr std::array rows = {
              EvidenceSet{}, EvidenceSet{}, hazard, Harms{election_safety}},
     CheckRow{"monotonic_commit", "A commit index decreases", rule, "Figure 3.1",
              "a server's commit index never decreases while it is running", EvidenceSet{commits},
-             EvidenceSet{}, advice},
+             EvidenceSet{}, advice, Harms{}, usual,
+             ObservationKinds{ObservationKind::commit_advanced, ObservationKind::snapshot_loaded}},
     CheckRow{"monotonic_match", "A match index decreases", rule, "Figure 3.1",
              "a leader's match index for a follower never decreases within a term",
-             EvidenceSet{roles, matches}, EvidenceSet{}, advice},
+             EvidenceSet{roles, matches}, EvidenceSet{}, advice, Harms{}, usual,
+             ObservationKinds{ObservationKind::match_advanced}},
     CheckRow{"vote_once_per_term", "A server votes twice in one term", rule, "§3.4",
              "a server votes for at most one candidate per term", EvidenceSet{votes}, EvidenceSet{},
              hazard, Harms{election_safety}},

@@ -1,12 +1,12 @@
 // One server as the checkers know it from its observations.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "raft/core/configuration_log.hpp"
 #include "raft/interface/observation.hpp"
 #include "raft/interface/types.hpp"
 #include "raft/invariants/safety/durable_state.hpp"
@@ -48,136 +48,87 @@ class AcksByFollower {
     std::vector<FollowerAcks> acks_;
 };
 
-// The latest messages that a server has received from each other one. Grows on demand, too.
-class Receipts {
-  public:
-    // Two numbers of events.
-    struct Latest {
-        std::uint64_t received = 0;
-        std::uint64_t sent = 0;
-    };
-
-    void note(NodeId sender, Latest message) {
-        if (sender.value >= latest_.size()) latest_.resize(sender.value + 1);
-        Latest& latest = latest_[sender.value];
-        latest = {message.received, std::max(latest.sent, message.sent)};
-    }
-
-    // Returns the senders of messages that have arrived after the event, or were even sent after
-    // it.
-    NodeSet since(std::uint64_t event, std::uint64_t Latest::* moment) const {
-        NodeSet senders;
-        for (std::uint32_t sender = 1; sender < latest_.size(); ++sender)
-            if (latest_[sender].*moment > event) senders.insert(node(sender));
-        return senders;
-    }
-
-  private:
-    std::vector<Latest> latest_;
-};
-
-// The messages that entitle a server with pre-vote to begin a new term.
-struct ElectionPermits {
-    struct Message {
-        std::uint64_t sent = 0;  // the event
-        bool may_grant = false;
-        bool may_transfer = false;
-    };
-    std::vector<Message> messages;  // those that were sent to the server, the oldest first
-
-    NodeSet pre_votes;  // the servers whose grant it has received since it last changed its term
-    std::uint64_t since = 0;    // the event of that change
-    bool is_successor = false;  // it has received a TimeoutNow, and not begun a term since
-
-    void receive(NodeId sender, std::uint64_t sent);
-};
-
 // A configuration that a server has used, and the event at which it switched to another.
 struct FormerConfiguration {
     Configuration configuration;
     std::uint64_t used_until = 0;
 };
 
-// An entry that a server has promised to keep and then removed. Its next write must put it back.
-struct OwedEntry {
-    EntryId entry;            // the last such entry; 0^0: there is none
-    std::uint64_t event = 0;  // of the removal
-};
-
 struct ObservedServer {
     Role role{};
     NodeId self;
     Term term;
-    Index commit;    // 0 after a restart, because neither index is persisted (§3.8)
-    Index applied;   // likewise
-    Index snapshot;  // the last index in its newest one
-    TermRuns log;    // includes what the snapshot covers
+    Index commit;      // 0 after a restart, because neither index is persisted (§3.8)
+    Index applied;     // likewise
+    Index snapshot;    // the last index in its newest one
+    Index loaded;      // the last index in the snapshot that it has loaded last
+    TermRuns log;      // includes what the snapshot covers
+    Index beyond_gap;  // the last entry that it appended after a gap. `log` ends before the gap
+    Index promised;    // a leader may count on its copy of the log up to here
+
+    // Its disk
     DurableState disk;
-    Configuration configuration;  // that it says it uses
-    Time lease_end;
-
-    CastVote vote;     // the latest, durable or not
-    Term repeated_in;  // the latest term that began with the same vote as the one before
-    CastVote
-        vote_sent;  // the latest that a candidate may count: sent, or its own if it was elected
-    VotesForCandidate votes;
-    Term requested_in;  // the latest term in which it sent requests as a candidate or leader
-
-    EntryId must_recover;        // the last entry that its disk must still have after a crash
+    Term written_term;           // of the latest write, durable or not
+    NodeId written_vote;         // likewise
+    Term started_in;             // the term that it found on its disk
     bool is_recovering = false;  // until the entry `recovering_to` is observed
     Index recovering_to;         // the last entry that it said it has recovered
 
-    AcksByFollower followers;  // while this server leads
+    // Its members
+    Configuration configuration;  // that it says it uses
+    Index configured;             // the entry that `configuration` is from
+    // The oldest first. A crash keeps them, because a follower may serve a read that this server
+    // has confirmed.
+    std::vector<FormerConfiguration> former_configurations;
 
-    Term written_term{};  // of the latest write, durable or not
-    Term asked_in{};      // the latest term in which it asked for votes
-    Term followed_in{};   // the latest term in which it followed another server
-    Term started_in{};    // the term that it found on its disk
-    Term lease_term{};
-    std::optional<Term> led_in{};  // the latest term that it has led since it started
-    NodeSet counted{};             // the votes that it has counted in its term
+    // As a voter and follower
+    CastVote vote;       // the latest, durable or not
+    CastVote vote_sent;  // the latest that a candidate may count: sent, or its own if it won
+    Term followed_in;    // the latest term in which it followed another server
+
+    // As a candidate
+    Term asked_in;      // the latest term in which it asked for votes
+    Term requested_in;  // the latest term in which it sent requests as a candidate or leader
+    NodeSet counted;    // the votes that it has counted in its term
+    VotesForCandidate votes;
     // A crash can take a candidate back to a term before that of `votes`.
-    std::vector<VotesForCandidate> earlier_votes{};
+    std::vector<VotesForCandidate> earlier_votes;
 
-    Index promised{};     // a leader may count on its copy of the log up to here
-    EntryId must_keep{};  // like `must_recover`, but promised, too
-    OwedEntry owed_to_leader{};
-    OwedEntry owed_as_committed{};
-    Index beyond_gap{};  // the last entry that it appended after a gap. `log` ends before the gap
+    // As a leader
+    std::optional<Term> led_in;      // the latest term that it has led since it started
+    std::optional<Term> elected_in;  // like `led_in`, but a restart keeps it, and `followers`
+    Index sent_up_to;                // as the leader of that term
+    AcksByFollower followers;
 
-    NodeId written_vote{};             // with `written_term`
-    std::optional<Term> elected_in{};  // like `led_in`, but a restart keeps it, and `followers`
-    Index sent_up_to{};                // as the leader of that term
-    // The term of each recent vote for another server, and the last entry of that candidate.
-    std::vector<std::pair<Term, EntryId>> supported{};
-    bool has_started = false;
-    // Its last durable term, while it has a later one from a write that it never saw end.
-    std::optional<Term> certain_term{};
-    // Its latest fetch in a term that had no leader yet, and the durable entry that this named.
-    std::pair<Term, EntryId> early_fetch{};
-    Index configured{};                // the entry that `configuration` is from
-    std::optional<Term> refused_in{};  // the latest term in which it refused a vote or a pre-vote
-    bool began_term_as_voter = false;  // by the members that it used then
+    // Keeps only what survives a crash: the durable term, and the latest vote that was durable or
+    // sent. Any other vote is lost with the process, so the server may vote again.
+    void lose_memory() {
+        role = Role::follower;
+        term = disk.term();
+        commit = applied = beyond_gap = {};
+        requested_in = asked_in = {};
+        led_in.reset();
+        counted = {};
+        log.restart({});
+        const bool has_sent_later_vote = vote_sent.term >= term && vote_sent.candidate != nobody;
+        vote = has_sent_later_vote ? vote_sent : CastVote{term, disk.vote()};
+    }
 
-    // A crash keeps these three, because a follower may serve a read that this server has
-    // confirmed.
-    Receipts receipts{};
-    std::uint64_t led_until = 0;  // the event at which it last stopped leading
-    std::vector<FormerConfiguration> former_configurations{};  // the oldest first
+    // Removes the entry at `from` and all after it.
+    void truncate(Index from) {
+        log.truncate(from);
+        disk.truncated(from);
+    }
 
-    // The latest term whose leader has handed over to it, and had it as a learner then.
-    std::optional<Term> chosen_as_learner_in{};
-    Index loaded{};  // the last index in the snapshot that it has loaded last
-
-    bool has_pre_vote = false;  // its latest start had that setting
-    ElectionPermits permits{};
+    // Switches to a configuration at this event.
+    void use(const ConfigurationEntry& next, std::uint64_t event) {
+        former_configurations.push_back({configuration, event});
+        configuration = next.configuration;
+        configured = next.id.index;
+    }
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;
-    }
-
-    bool owes_entries() const {
-        return owed_to_leader.entry.index != Index{} || owed_as_committed.entry.index != Index{};
     }
 
     bool leads_in(Term t) const { return role == Role::leader && term == t; }

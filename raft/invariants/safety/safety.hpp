@@ -13,47 +13,15 @@
 #include "raft/invariants/judge/traits.hpp"
 #include "raft/invariants/safety/findings.hpp"
 #include "raft/invariants/safety/names.hpp"
+#include "raft/invariants/safety/quorums.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater::raft {
 
-// With this many voters, a candidate needs `to_elect` votes, and an entry `to_commit` copies.
-struct QuorumSize {
-    std::uint32_t voters = 0;
-    std::uint32_t to_elect = 0;
-    std::uint32_t to_commit = 0;
-
-    friend bool operator==(const QuorumSize&, const QuorumSize&) = default;
-};
-// The quorum sizes that a Raft declares. Cluster sizes that aren't listed use majorities.
-using QuorumSizes = std::vector<QuorumSize>;
-
-// Returns the sizes for these voters, which are majorities unless `sizes` has others.
-QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes);
-
-// The quorums of one Raft. A commit is safe if its copies overlap every quorum that can elect a
-// leader. With four voters, an election needs three votes, so two copies suffice. Elections need a
-// majority, unless the Raft declares more. We never infer that from a run, because a candidate that
-// happens to get five votes of five might have won with three.
-class Quorums {
-  public:
-    void declare(QuorumSizes sizes);
-    // Returns true if these servers are as many as the Raft says that it needs for a commit.
-    bool is_declared_enough(NodeSet holders, const Configuration& members) const;
-
-    // Returns true if no candidate can be elected without a vote from one of these servers.
-    bool meets_every_election(NodeSet holders, const Configuration& members) const;
-
-    // Returns true if these votes are as many as the Raft says that it needs.
-    bool can_elect(NodeSet votes, const Configuration& members) const;
-
-  private:
-    QuorumSizes declared_;
-};
-
 class Causes;
 class Checkers;
+class Ledger;
 
 // A message that left a server.
 struct SentMessage {
@@ -118,32 +86,14 @@ enum class Symptom : std::uint8_t {
 // If you can't observe something about a server, report `unreported` before anything else. The
 // checks that need it are then skipped, for all servers. names.hpp lists what each check needs.
 //
-// Each check has a row (names.hpp) and, except for exactly_once and linearizability, a method in
-// checks/ whose name starts with it. Beside the method are the words of the dissertation and the
+// Each check has a row in names.hpp. Except for exactly_once and linearizability, it has a method
+// in checks/ that is named after it. Beside the method are the words of the dissertation and the
 // cost of the check.
-//
-//     elections.cpp           election_safety, quorum_recount (of votes), vote_once_per_term,
-//                             counts_votes_sent, monotonic_term, keeps_saved_vote,
-//                             entries_from_winner
-//     pre_votes.cpp           pre_vote_first
-//     logs.cpp                leader_append_only, log_matching, contiguous_log,
-//                             removes_only_conflicts, keeps_committed
-//     commits.cpp             leader_completeness, quorum_recount (of acknowledgements),
-//                             commits_own_term_only, leader_commits_first, commit_within_log,
-//                             monotonic_commit
-//     states.cpp              state_machine_safety, apply_within_commit
-//     snapshots.cpp           state_machine_safety (of snapshots), snapshot_members
-//     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration,
-//                             members_as_requested, committed_configuration
-//     reads.cpp               read_is_confirmed, exclusive_lease
-//     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
-//     recovery.cpp            durable_state_recovered
-//     durability.cpp          durability, acknowledged_before_durable, read_covers_writes
 //
 // A check is either a property, which users rely on, or a rule, by which Raft keeps its properties.
 // A broken rule often explains the broken property that follows. Checking continues after both.
 // Where it is certain that a violation can do no harm, it is only advice, and its sentence says
-// why. The folder `quorums` decides what is committed, whoever announces it.
+// why. ObservedCluster decides what is committed, whoever announces it.
 //
 // An observation costs some tens of nanoseconds and, in the long run, no allocation. Memory grows
 // by 48 bytes per log entry, however many servers have the entry, until all voters have it in a
@@ -226,8 +176,12 @@ class SafetyChecker {
     CheckSet checked(std::uint64_t answers) const;
 
   private:
-    std::unique_ptr<Checkers> checkers_;
-    Findings* findings_;  // those of the checkers; runs look at them after each event
+    // Returns the checkers, which give this time and event to the violations that they find.
+    Checkers& checkers_at(Time now, std::uint64_t event);
+
+    std::unique_ptr<Ledger> ledger_;
+    std::unique_ptr<Checkers> checkers_;  // replaced when an operator forces a new cluster
+    Findings* findings_;                  // those of the ledger; runs look at them after each event
 };
 
 }  // namespace whitewater::raft

@@ -89,4 +89,8 @@ class TermRuns {
     Index last_;
 };
 
+inline EntryId entry_at(const TermRuns& log, Index index) {
+    return {log.term_at(index), index};
+}
+
 }  // namespace whitewater::raft

@@ -1,66 +1,62 @@
 // Checks acknowledged writes: a majority has them on disk, and they are never lost.
 #include <algorithm>
 
-#include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/checks/sentences.hpp"
-#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/checks/subjects.hpp"
 
 namespace whitewater::raft {
 
 namespace {
 
-std::string_view noun_for(Checkers::Access access) {
-    return access == Checkers::Access::read ? logged_read : "write";
+std::string_view noun_for(Access access) {
+    return access == Access::read ? logged_read : "write";
 }
 
 }  // namespace
 
 // The committed log has one entry per index, so remembering the last acknowledged write is enough
 // for all that are committed. Others are kept one by one until their index is committed. A correct
-// Raft never acknowledges such a write. If nobody knows what is committed, they aren't kept,
-// because the list would only grow.
-void Checkers::acknowledged(EntryId entry, NodeId by, Access access) {
-    acknowledged_before_durable(entry, by, access);
-    if (is_skipped(Check::durability)) return;
-    if (is_node(by)) discover_commit(server(by), entry);
-    if (committed_.holds(entry)) return note_committed(entry, access);
+// Raft never acknowledges such a write.
+void DurabilityChecker::acknowledged(EntryId entry, NodeId by, Access access) {
+    if (cluster_.committed.holds(entry)) return note_committed(entry, access);
     const AcknowledgedWrite write{entry, is_node(by) ? server(by).term : entry.term, access};
     durability_at_acknowledgement(write);
     uncommitted_.push_back(write);
     resolve_uncommitted_writes();
 }
 
-void Checkers::note_committed(EntryId entry, Access access) {
+void DurabilityChecker::note_committed(EntryId entry, Access access) {
     last_acknowledged_ = std::max(last_acknowledged_, entry.index);
     if (access == Access::write) last_written_ = std::max(last_written_, entry.index);
 }
 
 // Returns the last committed entry that was acknowledged. But if n3 lacks both the write in entry 3
 // and the read in entry 4, the write matters more. REQUIRES: there is such an entry.
-Checkers::AcknowledgedWrite Checkers::last_to_require_of(const ObservedServer& s) const {
+DurabilityChecker::AcknowledgedWrite DurabilityChecker::last_to_require_of(
+    const ObservedServer& s) const {
     if (last_written_ == last_acknowledged_ ||
-        (last_written_ > Index{} && !s.log.holds(committed_at(last_written_))))
-        return {committed_at(last_written_), {}, Access::write};
-    return {committed_at(last_acknowledged_), {}, Access::read};
+        (last_written_ > Index{} && !s.log.holds(cluster_.committed_at(last_written_))))
+        return {cluster_.committed_at(last_written_), {}, Access::write};
+    return {cluster_.committed_at(last_acknowledged_), {}, Access::read};
 }
 
 // Durability, when the committed log has grown: a write that was acknowledged early is either in
 // the committed log now or lost for good.
-void Checkers::resolve_uncommitted_writes() {
+void DurabilityChecker::resolve_uncommitted_writes() {
     if (uncommitted_.empty()) return;
     std::erase_if(uncommitted_, [&](const AcknowledgedWrite& write) {
-        if (write.entry.index > committed_.last().index) return false;
+        if (write.entry.index > cluster_.committed.last().index) return false;
         count_comparison(Check::durability);
-        if (committed_.holds(write.entry)) {
+        if (cluster_.committed.holds(write.entry)) {
             note_committed(write.entry, write.access);
             return true;
         }
         report(Check::durability, [&] {
-            return details({"overwritten", {}, {write.entry, committed_at(write.entry.index)}},
-                           "A client was told in term {} that its {}, entry {}, succeeded, but "
-                           "entry {} was committed at that index. The {} is lost.",
-                           write.term, noun_for(write.access), write.entry,
-                           committed_at(write.entry.index), noun_for(write.access))
+            return details(
+                       {"overwritten", {}, {write.entry, cluster_.committed_at(write.entry.index)}},
+                       "A client was told in term {} that its {}, entry {}, succeeded, but "
+                       "entry {} was committed at that index. The {} is lost.",
+                       write.term, noun_for(write.access), write.entry,
+                       cluster_.committed_at(write.entry.index), noun_for(write.access))
                 .about_read(write.access == Access::read);
         });
         return true;
@@ -70,7 +66,7 @@ void Checkers::resolve_uncommitted_writes() {
 // Durability, at an election: the new leader has every write that was acknowledged in an earlier
 // term. For committed writes, this is Leader Completeness in the user's terms, so it is checked
 // first. Cost: one lookup, and one for each acknowledged write that isn't committed.
-void Checkers::durability_at_election(const ObservedServer& s) {
+void DurabilityChecker::durability_at_election(const ObservedServer& s) {
     const auto report_loss = [&](const AcknowledgedWrite& write) {
         report(Check::durability, [&] {
             return details({"at_election", {s.self}, {write.entry}},
@@ -81,7 +77,7 @@ void Checkers::durability_at_election(const ObservedServer& s) {
                 .about_read(write.access == Access::read);
         });
     };
-    const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
+    const bool must_have_last = last_acknowledged_ <= cluster_.committed_in.last_before(s.term);
     if (must_have_last && last_acknowledged_ > Index{}) {
         count_comparison(Check::durability);
         const AcknowledgedWrite last = last_to_require_of(s);
@@ -96,8 +92,9 @@ void Checkers::durability_at_election(const ObservedServer& s) {
 
 // Durability, for an uncommitted write that is acknowledged after leaders of later terms were
 // elected. Cost: one lookup per such leader, and nearly always none.
-void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
-    for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > write.term; ++e) {
+void DurabilityChecker::durability_at_acknowledgement(const AcknowledgedWrite& write) {
+    for (auto e = cluster_.elections.rbegin();
+         e != cluster_.elections.rend() && e->term > write.term; ++e) {
         count_comparison(Check::durability);
         if (e->log.holds(write.entry)) continue;
         report(Check::durability, [&] {
@@ -111,12 +108,8 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
     }
 }
 
-void Checkers::converged(NodeSet nodes) {
-    for (NodeId id : nodes) durability_at_convergence(server(id));
-}
-
 // Durability, at the end of a run: every server's log and state contain all acknowledged writes.
-void Checkers::durability_at_convergence(const ObservedServer& s) {
+void DurabilityChecker::durability_at_convergence(const ObservedServer& s) {
     const auto report_loss = [&](const AcknowledgedWrite& write, const char* variant,
                                  const char* place) {
         report(Check::durability, [&] {
@@ -142,14 +135,15 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
 // committed, so every quorum that elects has a server with the entry on disk. The leader may have
 // had a later configuration than the entry. Cost: O(voters) for each of those, and nearly always
 // one.
-void Checkers::acknowledged_before_durable(EntryId entry, NodeId by, Access access) {
+void DurabilityChecker::acknowledged_before_durable(EntryId entry, NodeId by, Access access) {
     count_comparison(Check::acknowledged_before_durable);
-    const ConfigurationEntry& own = configuration_at(committed_, entry.index);
-    for (auto c = configurations_.rbegin(); c != configurations_.rend() && c->id >= own.id; ++c)
-        if (quorums_.meets_every_election(durable_holders(entry, c->configuration.voters()),
-                                          c->configuration))
+    const ConfigurationEntry& own = cluster_.configuration_at(cluster_.committed, entry.index);
+    for (auto c = cluster_.configurations.rbegin();
+         c != cluster_.configurations.rend() && c->id >= own.id; ++c)
+        if (cluster_.quorums.meets_every_election(
+                cluster_.durable_holders(entry, c->configuration.voters()), c->configuration))
             return;
-    const NodeSet holders = durable_holders(entry, own.configuration.voters());
+    const NodeSet holders = cluster_.durable_holders(entry, own.configuration.voters());
     report(Check::acknowledged_before_durable, [&] {
         return details({"no_majority", {by}, {entry}},
                        "{} acknowledged a {}, entry {}, to a client without a majority: of the "
@@ -160,35 +154,13 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by, Access acce
     });
 }
 
-// §6.4: a read must see each write that was complete before it. A server that allows one at
-// too low an index often has applied more by chance, and then no client notices.
-// Cost: one comparison.
-void Checkers::read_covers_writes(const ServedRead& read) {
-    count_comparison(Check::read_covers_writes);
-    if (read.index >= read.acknowledged) return;
-    report(Check::read_covers_writes, [&] {
-        return details({"stale_index", {read.by}},
-                       "{} allowed a read at index {}, but the write at index {} had been "
-                       "acknowledged to a client before the read arrived.",
-                       read.by, read.index, read.acknowledged);
-    });
-}
-
 // Returns a sentence that says where a lost write is still on disk, or "" if that is unknown.
-std::string Checkers::remaining_copies(EntryId entry) const {
+std::string DurabilityChecker::remaining_copies(EntryId entry) const {
     if (!has({Evidence::disk})) return {};
     // The servers may disagree about who the voters are, so this counts all of them.
-    const NodeSet holders = durable_holders(entry, NodeSet::first(max_nodes));
+    const NodeSet holders = cluster_.durable_holders(entry, NodeSet::first(max_nodes));
     return holders.is_empty() ? " The write is now on no disk."
                               : fmt::format(" It is on disk only at {}.", list_of(holders));
-}
-
-[[gnu::flatten]] NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {
-    NodeSet holders;
-    for (NodeId voter : among) {
-        if (servers_[voter.value].disk.holds(entry)) holders.insert(voter);
-    }
-    return holders;
 }
 
 }  // namespace whitewater::raft

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/checks/sentences.hpp"
+#include "raft/invariants/safety/checks/subjects.hpp"
 
 namespace whitewater::raft {
 
@@ -21,33 +20,49 @@ std::string_view remark_on(const Observation& sent) {
 
 }  // namespace
 
+// Acknowledgements may reach a leader after a restart, so one that resumes its term keeps them.
+void PromiseChecker::elected(ObservedServer& s) {
+    if (s.elected_in == s.term) {
+        for (const NodeId id : NodeSet::first(max_nodes)) s.followers[id].match = {};
+        return;
+    }
+    s.followers = {};
+    s.sent_up_to = {};
+    // n2 votes for n1, and looks for a leader with a fetch, which arrives after n1 has won.
+    for (const NodeId id : NodeSet::first(max_nodes))
+        if (const auto& [term, entry] = senders_[id].early_fetch;
+            term == s.term && s.log.holds(entry))
+            s.followers[id].sent = entry.index;
+}
+
 // Adds the vote to those that its candidate may count.
-void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
+void PromiseChecker::vote_sent(ObservedServer& s, const Observation& o) {
     const CastVote vote{o.term, o.peer};
-    vote_once_per_term(s, vote);
     const bool is_durable = persisted_before_sent_of_vote(s, o);
     if (vote.term >= s.vote_sent.term) s.vote_sent = vote;
     if (vote.term >= s.vote.term) s.vote = vote;
     if (!is_node(vote.candidate)) return;
     ObservedServer& candidate = server(vote.candidate);
-    std::erase_if(s.supported, [&](const auto& old) { return old.first < s.disk.term(); });
+    std::erase_if(senders_[s.self].supported,
+                  [&](const auto& old) { return old.first < s.disk.term(); });
     if (candidate.term == vote.term && candidate.asked_in == vote.term)
-        s.supported.emplace_back(vote.term, candidate.log.last());
+        senders_[s.self].supported.emplace_back(vote.term, candidate.log.last());
     VotesForCandidate& votes = candidate.votes_in(vote.term);
     votes.sent.insert(s.self);
     if (is_durable) votes.durable.insert(s.self);
 }
 
 // Adds the acknowledgement to those that its leader may count, if that has led no later term.
-[[gnu::flatten, gnu::noinline]] void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
-    if (o.entry.index > Index{}) has_acked_entry_ = true;
+[[gnu::flatten, gnu::noinline]] void PromiseChecker::ack_sent(ObservedServer& s,
+                                                              const Observation& o) {
+    if (o.entry.index > Index{}) cluster_.has_acked_entry = true;
     // n2 fetches after its entry 7 of term 2, but the leader has another one. That promises
     // nothing, even if n2 has the leader's entry in memory by the time that the fetch leaves. If
     // the leader counts it, match_is_acknowledged objects.
     if (const bool is_fetch = (o.detail & 2) != 0; is_fetch) {
-        if (election_in(o.term) == nullptr && o.entry.index <= s.disk.last())
-            s.early_fetch = {o.term, entry_at(s.disk.log(), o.entry.index)};
-        const EntryId leaders = leaders_entry(o.term, o.entry.index);
+        if (cluster_.election_in(o.term) == nullptr && o.entry.index <= s.disk.last())
+            senders_[s.self].early_fetch = {o.term, entry_at(s.disk.log(), o.entry.index)};
+        const EntryId leaders = cluster_.leaders_entry(o.term, o.entry.index);
         // If its log is shorter, the same batch has removed that entry, or a save is about to bring
         // it.
         bool has_other = (o.detail & 1) == 0;
@@ -68,41 +83,9 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
     if (is_durable) acks.durable = std::max(acks.durable, o.entry.index);
 }
 
-// Returns the entry that the leader of that term has at `index`, or will have.
-EntryId Checkers::leaders_entry(Term term, Index index) const {
-    const Election* election = election_in(term);
-    if (election == nullptr || index > election->log.last().index) return {term, index};
-    return entry_at(index > election->log.base() ? election->log : committed_, index);
-}
-
-// Checks only the first request of each term, whether it asks for votes or comes from the leader.
-// If a request for votes came too early, the leader's first one is checked, too.
-[[gnu::flatten, gnu::noinline]] void Checkers::sent(const SentMessage& m) {
-    const bool is_from_leader =
-        m.kind == MessageKind::append_entries || m.kind == MessageKind::install_snapshot;
-    ObservedServer& s = server(m.from);
-    sent_with_pre_vote(s, m);
-    const bool answers_candidate =
-        m.kind == MessageKind::request_vote_reply || m.kind == MessageKind::pre_vote_reply;
-    if (answers_candidate && !m.grants) s.refused_in = s.term;
-    if (m.kind == MessageKind::timeout_now && s.configuration.learners().contains(m.to))
-        server(m.to).chosen_as_learner_in = m.term;
-    if (!is_from_leader && m.kind != MessageKind::request_vote) return;
-    if (m.kind == MessageKind::append_entries) entries_from_winner(s, m);
-    if (is_from_leader && s.elected_in == m.term) s.sent_up_to = std::max(s.sent_up_to, m.index);
-    if (m.term > s.requested_in && (is_from_leader || m.term > s.asked_in)) {
-        if (!is_from_leader) s.asked_in = m.term;
-        if (persisted_before_sent_of_request(s, m)) s.requested_in = m.term;
-        if (!is_from_leader && s.role == Role::candidate && s.term == m.term)
-            committed_configuration_at_election(s);
-    }
-    if (is_from_leader && !unproven_.empty()) heard_from_leader(m.term, m.to);
-}
-
-[[gnu::flatten, gnu::noinline]] void Checkers::match_advanced(ObservedServer& s,
-                                                              const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void PromiseChecker::match_advanced(ObservedServer& s,
+                                                                    const Observation& o) {
     if (!is_node(o.peer)) return;
-    monotonic_match(s, o.peer, o.entry.index);
     match_is_acknowledged(s, o.peer, o.entry.index);
     s.followers[o.peer].match = o.entry.index;
 }
@@ -111,13 +94,14 @@ EntryId Checkers::leaders_entry(Term term, Index index) const {
 // stable storage before responding to RPCs". A later durable term is fine, too, because the server
 // can then no longer vote in the old one. Returns true if the vote was safe to send.
 // Cost: two comparisons.
-bool Checkers::persisted_before_sent_of_vote(const ObservedServer& s, const Observation& o) {
+bool PromiseChecker::persisted_before_sent_of_vote(const ObservedServer& s, const Observation& o) {
     const CastVote vote{o.term, o.peer};
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() > vote.term) return true;
     if (s.disk.term() == vote.term && s.disk.vote() == vote.candidate) return true;
-    const Facts facts{{FindingFact::vote_is_for_winner,
-                       s.disk.term() == vote.term && is_for_winner({vote.term, s.disk.vote()})}};
+    const Facts facts{
+        {FindingFact::vote_is_for_winner,
+         s.disk.term() == vote.term && cluster_.is_for_winner({vote.term, s.disk.vote()})}};
     report_with(Check::persisted_before_sent, facts, [&] {
         return details({"vote", {s.self, vote.candidate}},
                        "{} sent {} its vote for term {} before the vote was durable: its disk had "
@@ -135,7 +119,7 @@ bool Checkers::persisted_before_sent_of_vote(const ObservedServer& s, const Obse
 //
 // The term must be durable so that no earlier leader can replace what this one counts. It counts
 // only entries of its own term. Cost: a few comparisons and one lookup in each log.
-bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Observation& o) {
+bool PromiseChecker::persisted_before_sent_of_ack(const ObservedServer& s, const Observation& o) {
     count_comparison(Check::persisted_before_sent);
     const Index match = o.entry.index;
     const bool is_term_durable = s.disk.term() >= o.term;
@@ -176,25 +160,27 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
 }
 
 // Says what became of the entries if the disk has a later term than their acknowledgement.
-[[gnu::noinline]] Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) {
+[[gnu::noinline]] Facts PromiseChecker::facts_of_late_ack(const ObservedServer& s,
+                                                          const Observation& o) {
     if (s.disk.term() <= o.term) return {};
-    const EntryId entry = leaders_entry(o.term, o.entry.index);
-    const auto lacks_it = [&](const Election& e) {
+    const EntryId entry = cluster_.leaders_entry(o.term, o.entry.index);
+    const auto lacks_it = [&](const ObservedElection& e) {
         return e.term > o.term && e.term <= s.disk.term() &&
-               leaders_entry(e.term, entry.index) != entry;
+               cluster_.leaders_entry(e.term, entry.index) != entry;
     };
     const auto is_worse = [&](const auto& vote) {
         return vote.first > o.term && vote.second < entry;
     };
     const bool is_saved = s.disk.holds(entry);
-    const bool was_sent = entries_.find(entry) != nullptr ||
+    const bool was_sent = cluster_.entries.find(entry) != nullptr ||
                           (is_node(o.peer) && server(o.peer).sent_up_to >= entry.index);
-    return {
-        {FindingFact::saved_with_later_term,
-         is_saved && s.disk.last_on_entering_term() >= entry.index},
-        {FindingFact::replaced_by_later_leader,
-         !is_saved && was_sent && std::ranges::any_of(std::views::reverse(elections_), lacks_it)},
-        {FindingFact::no_vote_for_worse_log, std::ranges::none_of(s.supported, is_worse)}};
+    return {{FindingFact::saved_with_later_term,
+             is_saved && s.disk.last_on_entering_term() >= entry.index},
+            {FindingFact::replaced_by_later_leader,
+             !is_saved && was_sent &&
+                 std::ranges::any_of(std::views::reverse(cluster_.elections), lacks_it)},
+            {FindingFact::no_vote_for_worse_log,
+             std::ranges::none_of(senders_[s.self].supported, is_worse)}};
 }
 
 // persisted_before_sent, for requests of candidates and leaders. A server that forgets its term
@@ -206,8 +192,8 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
 // leader may write its entries while it sends them (§10.2.1). Pre-votes, refusals, and timeout_now
 // promise nothing. Returns false if the next request can show something new.
 // Cost: one comparison for each term of a server.
-[[gnu::noinline]] bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
-                                                                  const SentMessage& request) {
+[[gnu::noinline]] bool PromiseChecker::persisted_before_sent_of_request(
+    const ObservedServer& s, const SentMessage& request) {
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() >= request.term) return true;
     const bool is_for_votes = request.kind == MessageKind::request_vote;
@@ -237,7 +223,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
 
 // §3.5: matchIndex is the "highest log entry known to be replicated on server". The leader can know
 // only what was acknowledged to it in its term. Cost: one comparison.
-void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match) {
+void PromiseChecker::match_is_acknowledged(const ObservedServer& s, NodeId follower, Index match) {
     if (s.role != Role::leader || follower == s.self) return;
     count_comparison(Check::match_is_acknowledged);
     const Index sent = s.followers[follower].sent;
@@ -246,7 +232,7 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
         match <= s.log.last().index && server(follower).disk.holds(entry_at(s.log, match));
     const Facts facts{
         {FindingFact::follower_has_entries, is_saved},
-        {FindingFact::committed, match <= committed_.last().index},
+        {FindingFact::committed, match <= cluster_.committed.last().index},
         {FindingFact::unverifiable, !has(committed_log | EvidenceSet{Evidence::disk})}};
     report_with(Check::match_is_acknowledged, facts, [&] {
         const std::string acknowledged =
@@ -255,19 +241,6 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
                        "{}, leader of term {}, had the match index {} for {}, but {} had "
                        "acknowledged {} in that term.",
                        s.self, s.term, match, follower, follower, acknowledged);
-    });
-}
-
-// Figure 3.1: matchIndex "increases monotonically" until the next election. Cost: one comparison.
-void Checkers::monotonic_match(const ObservedServer& s, NodeId follower, Index match) {
-    if (s.role != Role::leader) return;
-    count_comparison(Check::monotonic_match);
-    const Index before = s.followers[follower].match;
-    if (match >= before) return;
-    report(Check::monotonic_match, [&] {
-        return details({"decreased", {s.self, follower}},
-                       "{}, leader of term {}, lowered its match index for {} from {} to {}.",
-                       s.self, s.term, follower, before, match);
     });
 }
 

@@ -1,10 +1,45 @@
 // Checks reads without a log entry: a quorum confirms them, or a valid lease covers them.
 #include <algorithm>
 
-#include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/checks/sentences.hpp"
+#include "raft/invariants/safety/checks/subjects.hpp"
 
 namespace whitewater::raft {
+
+// §6.4: a read must see each write that was complete before it. A server that allows one at
+// too low an index often has applied more by chance, and then no client notices.
+// Cost: one comparison.
+void ReadChecker::read_covers_writes(const ServedRead& read) {
+    count_comparison(Check::read_covers_writes);
+    if (read.index >= read.acknowledged) return;
+    report(Check::read_covers_writes, [&] {
+        return details({"stale_index", {read.by}},
+                       "{} allowed a read at index {}, but the write at index {} had been "
+                       "acknowledged to a client before the read arrived.",
+                       read.by, read.index, read.acknowledged);
+    });
+}
+
+void ReadChecker::crashed(const ObservedServer& s) {
+    if (s.role == Role::leader) stopped_leading(s.self);
+    readers_[s.self].lease_end = {};
+}
+
+void ReadChecker::received(const ReceivedMessage& message, std::uint64_t event) {
+    std::vector<Receipt>& receipts = readers_[message.to].receipts;
+    if (message.from.value >= receipts.size()) receipts.resize(message.from.value + 1);
+    Receipt& latest = receipts[message.from.value];
+    latest = {event, std::max(latest.sent, message.sent)};
+}
+
+// Returns the senders of the messages that have reached `receiver` since the read arrived, or that
+// were even sent since then.
+NodeSet ReadChecker::senders_to(NodeId receiver, const ServedRead& read, Moment moment) const {
+    const std::vector<Receipt>& receipts = readers_[receiver].receipts;
+    NodeSet senders;
+    for (std::uint32_t sender = 1; sender < receipts.size(); ++sender)
+        if (receipts[sender].*moment > read.arrived) senders.insert(node(sender));
+    return senders;
+}
 
 // Checks that a leader hears from a quorum between the arrival of a read and its answer.
 //
@@ -19,46 +54,44 @@ namespace whitewater::raft {
 
 // Returns the servers that may have confirmed the read. The one that serves it may have asked a
 // quorum itself. Or it has heard from a server that has led at some time since the read arrived.
-NodeSet Checkers::leaders_behind(const ServedRead& read) const {
+NodeSet ReadChecker::leaders_behind(const ServedRead& read) const {
     NodeSet leaders = NodeSet::of(read.by);
-    const Receipts& receipts = servers_[read.by.value].receipts;
-    for (const NodeId sender : receipts.since(read.arrived, &Receipts::Latest::received)) {
-        const ObservedServer& other = servers_[sender.value];
-        if (other.role == Role::leader || other.led_until >= read.arrived) leaders.insert(sender);
-    }
+    for (const NodeId sender : senders_to(read.by, read, &Receipt::received))
+        if (server(sender).role == Role::leader || readers_[sender].led_until >= read.arrived)
+            leaders.insert(sender);
     return leaders;
 }
 
 // Returns true if nobody can be elected without the leader or one of the senders. With four voters,
 // one sender is enough for that. The members may change while a read waits, so each configuration
 // counts that the leader has used since that event.
-bool Checkers::has_confirmed(const ObservedServer& leader, NodeSet senders,
-                             std::uint64_t since) const {
-    return has_used(leader, since, [&](const Configuration& members) {
-        return quorums_.meets_every_election(senders | NodeSet::of(leader.self), members);
+bool ReadChecker::has_confirmed(const ObservedServer& leader, NodeSet senders,
+                                std::uint64_t since) const {
+    return cluster_.has_used(leader, since, [&](const Configuration& members) {
+        return cluster_.quorums.meets_every_election(senders | NodeSet::of(leader.self), members);
     });
 }
 
 // Reports a read that was served although no possible leader had heard from a quorum since it
 // arrived. §6.4: the leader "issues a new round of heartbeats and waits for their acknowledgments
 // from a majority of the cluster". Cost: one pass over the servers for each read.
-void Checkers::read_is_confirmed(const ServedRead& read) {
+void ReadChecker::read_is_confirmed(const ServedRead& read) {
     // A Raft that reports leases may rely on them, and exclusive_lease checks those.
     if (read.arrived == 0 || !lease_holders_.is_empty()) return;
     count_comparison(Check::read_is_confirmed);
     const NodeSet leaders = leaders_behind(read);
-    const auto is_confirmed_by_messages = [&](std::uint64_t Receipts::Latest::* moment) {
+    const auto is_confirmed_by_messages = [&](Moment moment) {
         for (const NodeId id : leaders) {
-            const NodeSet senders = server(id).receipts.since(read.arrived, moment);
+            const NodeSet senders = senders_to(id, read, moment);
             if (has_confirmed(server(id), senders, read.arrived)) return true;
         }
         return false;
     };
     // Only a message that was sent after the read arrived shows that its sender still followed the
     // leader then. If a quorum needs messages that merely arrived later, the report says so.
-    if (is_confirmed_by_messages(&Receipts::Latest::sent)) return;
+    if (is_confirmed_by_messages(&Receipt::sent)) return;
 
-    const bool has_heard = is_confirmed_by_messages(&Receipts::Latest::received);
+    const bool has_heard = is_confirmed_by_messages(&Receipt::received);
     report_with(Check::read_is_confirmed, {{FindingFact::replies_left_earlier, has_heard}}, [&] {
         const NodeSet others = leaders - NodeSet::of(read.by);
         const bool is_own_leader = server(read.by).role == Role::leader || others.is_empty();
@@ -69,7 +102,7 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
                            "{} served a read for which {} counted a message that was sent before "
                            "the read arrived.",
                            read.by, who);
-        const NodeSet senders = leader.receipts.since(read.arrived, &Receipts::Latest::received);
+        const NodeSet senders = senders_to(leader.self, read, &Receipt::received);
         const NodeSet voters = leader.configuration.voters();
         const std::string note_on_non_voters =
             (senders - voters).is_empty()
@@ -87,24 +120,19 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
 
 // Checks leases in true time, whatever the clocks of their holders show.
 
-namespace {
-
-ViolationDetails overlap(const char* variant, const ObservedServer& s, const char* action,
-                         const ObservedServer& holder) {
-    return details({variant, {s.self, holder.self}},
-                   "{} {} in term {} while {} had a lease in term {}.", s.self, action, s.term,
-                   holder.self, holder.lease_term)
+ViolationDetails ReadChecker::overlap(const char* variant, const ObservedServer& s,
+                                      const char* action, NodeId holder) const {
+    return details({variant, {s.self, holder}}, "{} {} in term {} while {} had a lease in term {}.",
+                   s.self, action, s.term, holder, readers_[holder].lease_term)
         .with_danger(
             fmt::format("{} would answer reads without asking anybody, and miss the writes of {}.",
-                        name_of(holder.self), name_of(s.self)));
+                        name_of(holder), name_of(s.self)));
 }
 
-}  // namespace
-
-void Checkers::leased(ObservedServer& s, Time end) {
-    s.lease_end = end;
-    s.lease_term = s.term;
-    if (end <= now_) return;
+void ReadChecker::leased(const ObservedServer& s, Time end) {
+    readers_[s.self].lease_end = end;
+    readers_[s.self].lease_term = s.term;
+    if (end <= cluster_.now) return;
     exclusive_lease_of_holders(s);
     lease_holders_.insert(s.self);
 }
@@ -112,25 +140,26 @@ void Checkers::leased(ObservedServer& s, Time end) {
 // §6.4.1: a leader with a lease assumes that no later leader commits anything. This finds the
 // overlap even if no client reads during it.
 // Cost: one comparison for each server that ever had a lease.
-void Checkers::exclusive_lease_at_commit(const ObservedServer& s, Term in) {
+void ReadChecker::exclusive_lease_at_commit(const ObservedServer& s, Term in) {
     for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
-        const ObservedServer& other = server(id);
+        const Reader& other = readers_[id];
         count_comparison(Check::exclusive_lease);
-        if (other.lease_end <= now_ || other.lease_term >= in) continue;
+        if (other.lease_end <= cluster_.now || other.lease_term >= in) continue;
         report(Check::exclusive_lease,
-               [&] { return overlap("commit", s, "committed an entry", other); });
+               [&] { return overlap("commit", s, "committed an entry", id); });
     }
 }
 
-void Checkers::exclusive_lease_of_holders(const ObservedServer& s) {
+void ReadChecker::exclusive_lease_of_holders(const ObservedServer& s) {
     for (const NodeId id : lease_holders_ - NodeSet::of(s.self)) {
-        const ObservedServer& other = server(id);
+        const Reader& other = readers_[id];
         count_comparison(Check::exclusive_lease);
-        if (other.lease_end <= now_) continue;
-        const bool is_one_behind = std::min(s.term, other.lease_term) < committed_in_.last().term;
+        if (other.lease_end <= cluster_.now) continue;
+        const bool is_one_behind =
+            std::min(s.term, other.lease_term) < cluster_.committed_in.last().term;
         const Facts facts{{FindingFact::no_commit_between, !is_one_behind}};
         report_with(Check::exclusive_lease, facts,
-                    [&] { return overlap("two_leases", s, "had a lease", other); });
+                    [&] { return overlap("two_leases", s, "had a lease", id); });
     }
 }
 

@@ -3,15 +3,44 @@
 
 #include <fmt/format.h>
 
-#include <cstdint>
+#include <string>
 #include <type_traits>
-#include <utility>
-#include <vector>
 
-#include "raft/invariants/judge/table.hpp"
-#include "raft/invariants/safety/checkers.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
 
 namespace whitewater::raft {
+
+// Returns "n1, n2 and n3", or "n1 and n2 (old) and n3 (new)".
+inline std::string voters_in(const Configuration& c) {
+    if (!c.is_joint()) return list_of(c.voters());
+    return fmt::format("{} (old) and {} (new)", list_of(c.old_voters()), list_of(c.new_voters()));
+}
+
+// Returns the name of an entry for sentences, to follow the word "entry": "7 (term 3)".
+inline std::string text(EntryId entry) {
+    return fmt::format("{} (term {})", entry.index.value, entry.term);
+}
+
+// Returns "ended with entry 7 (term 3)", or "was empty".
+inline std::string end_of(const TermRuns& log) {
+    const EntryId last = log.last();
+    if (last.index == Index{}) return "was empty";
+    // The term is unknown if the log has no entries after its base.
+    if (last.term == Term{}) return fmt::format("ended at index {}", last.index.value);
+    return "ended with entry " + text(last);
+}
+
+// Returns "only n1 and n2", or "none".
+inline std::string only(NodeSet nodes) {
+    return nodes.is_empty() ? "none" : "only " + list_of(nodes);
+}
+
+// Returns "a vote for n2", or "no vote".
+inline std::string vote_for(NodeId candidate) {
+    return candidate == nobody ? "no vote" : "a vote for " + name_of(candidate);
+}
 
 // Returns a part of a sentence as people read it: "n1" for a server, "7 (term 3)" for an entry, and
 // the number for an index. Anything else stays as it is.
@@ -25,24 +54,6 @@ auto in_words(const Part& part) {
         return part.value;
     else
         return part;
-}
-
-// The parts of a violation that programs read: the variant in its ID, the servers and entries
-// involved, and the earlier event that it conflicts with.
-struct Subject {
-    const char* variant = "";
-    std::vector<NodeId> involved;
-    std::vector<EntryId> entries{};
-    std::uint64_t earlier_event = 0;
-};
-
-// Returns the details for Checkers::report(). Each {} in `sentence` stands for one of the parts.
-template <class... Parts>
-ViolationDetails details(Subject subject,
-                         fmt::format_string<decltype(in_words(std::declval<Parts>()))...> sentence,
-                         const Parts&... parts) {
-    return {fmt::format(sentence, in_words(parts)...), subject.variant, std::move(subject.involved),
-            std::move(subject.entries), subject.earlier_event};
 }
 
 }  // namespace whitewater::raft

@@ -1,24 +1,23 @@
 // Checks that servers with their own state machine report the same value at each position.
 #include <algorithm>
 
-#include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/checks/sentences.hpp"
+#include "raft/invariants/safety/checks/subjects.hpp"
 
 namespace whitewater::raft {
 
 // Checks State Machine Safety (§3.6.3) for a state that we can't read. If n1 reports "put x 1" at
 // revision 3, n2 must report the same there. That finds a server that has skipped an entry, even if
 // a later write hides the gap from every client. Cost: two lookups.
-void Checkers::agreed_observations(const SequenceItem& item) {
+void SequenceChecker::agreed_observations(const SequenceItem& item) {
     if (item.subscriber != 0) agreed_observations_of_subscriber(item);
     // A report of progress has no value to compare.
     if (item.is_progress) return;
-    const auto found = sequences_.positions.try_emplace(
-        {item.sequence, item.position},
-        Sequences::FirstSeen{item.node, item.hash, item.shown, event_});
+    const auto found =
+        positions_.try_emplace({item.sequence, item.position},
+                               FirstSeen{item.node, item.hash, item.shown, cluster_.event});
     // This is the first report of the position, which all later ones must match.
     if (found.second) return;
-    const Sequences::FirstSeen& first = found.first->second;
+    const FirstSeen& first = found.first->second;
     // n1 and n2 both report, without data, that they took a snapshot at 20. That compares no state.
     if (first.hash == item.hash && item.shown.empty()) return;
     count_comparison(Check::agreed_observations);
@@ -34,16 +33,16 @@ void Checkers::agreed_observations(const SequenceItem& item) {
 
 // Checks that a subscriber, such as a watch of etcd, gets each position once and in order. A report
 // of progress must not claim a position that the subscriber hasn't got yet.
-void Checkers::agreed_observations_of_subscriber(const SequenceItem& item) {
-    Sequences::Subscriber& subscriber =
-        sequences_.subscribers[item.node]
-            .try_emplace({item.sequence, item.subscriber}, Sequences::Subscriber{item.from})
+void SequenceChecker::agreed_observations_of_subscriber(const SequenceItem& item) {
+    Subscriber& subscriber =
+        subscribers_[item.node]
+            .try_emplace({item.sequence, item.subscriber}, Subscriber{item.from})
             .first->second;
-    const Sequences::Subscriber before = subscriber;
+    const Subscriber before = subscriber;
     if (item.is_progress)
         subscriber.next = std::max(before.next, item.position + 1);
     else
-        subscriber = {item.position + 1, event_};
+        subscriber = {item.position + 1, cluster_.event};
     // A new subscriber that has named no position may begin anywhere.
     if (before.next == 0) return;
     count_comparison(Check::agreed_observations);

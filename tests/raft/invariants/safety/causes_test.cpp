@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <string>
-#include <vector>
 
 namespace whitewater::raft::causes_test {
 namespace {
@@ -21,11 +20,10 @@ Violation violation_by(NodeId server, const std::string& check, std::uint64_t ev
 // n3 campaigns in term 2 although it was removed, and `leader` then breaks election safety in that
 // term. Returns the number of violations that lead up to the second one, including itself.
 std::size_t length_of_chain(NodeId leader, Term last_won_by_n3) {
-    std::vector<ObservedServer> servers(4);
-    for (ObservedServer& server : servers) server.term = {2};
-    servers[3].elected_in = last_won_by_n3;
-    const TermRuns no_entries;
-    const ObservedCluster cluster{servers, no_entries, no_entries, {}};
+    const Findings findings;
+    ObservedCluster cluster(Configuration(NodeSet::first(3)), findings);
+    for (ObservedServer& server : cluster.servers) server.term = {2};
+    cluster.server(node(3)).elected_in = last_won_by_n3;
     Causes causes;
     causes.add(violation_by(node(3), "committed_configuration", 10), cluster);
     causes.add(violation_by(leader, "election_safety", 20), cluster);
