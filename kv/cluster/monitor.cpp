@@ -123,9 +123,10 @@ void Monitor::members_changed() {
         const raft::Violation& violation = found[violations_reported_];
         std::uint64_t ordinal = 1;
         for (std::size_t i = 0; i < violations_reported_; ++i)
-            if (found[i].property == violation.property) ++ordinal;
-        emitter_.emit_violation(*raft::check_named(violation.property), ordinal,
-                                fmt::format("{}: {}", violation.property, violation.sentence));
+            if (found[i].check == violation.check) ++ordinal;
+        emitter_.emit_violation(
+            violation.check, ordinal,
+            fmt::format("{}: {}", name_of(violation.check), violation.sentence));
     }
 }
 
@@ -156,8 +157,7 @@ void Monitor::on_applied(NodeId node, raft::EntryId entry, const Command& comman
     event.term = entry.term.value;
     event.a = entry.index.value;
     const linearizability::History& history = operations_.history();
-    safety_.findings().add(raft::Check::exactly_once,
-                           executed_again(command.client, *again, event,
+    safety_.findings().add(executed_again(command.client, *again, event,
                                           &history.operations()[history.index_of(command.op)]));
     report_new_violations();
 }

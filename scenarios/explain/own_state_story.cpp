@@ -193,7 +193,8 @@ class OwnStateStory {
 // Returns the violation's sentence with its events. If a subscriber, such as a watch, has missed a
 // position in a sequence, this also cites the first event that observed that position.
 Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violation) {
-    Sentence failure{violation.sentence, {violation.event}, {}, {}, violation.property};
+    Sentence failure{
+        violation.sentence, {violation.event}, {}, {}, std::string(name_of(violation.check))};
     for (const Seq seq : violation.events)
         if (seq != 0 && seq != violation.event) failure.events.push_back(seq);
     if (!trace.is(violation.event, TraceKind::observed) ||
@@ -247,7 +248,7 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
     const raft::Traits traits = kv::traits_in(trace);
     if (traits.hides_log || fails_after_force(trace, detected)) return true;
     if (const raft::Violation* grave = first_serious_violation(detected.findings))
-        return raft::check_named(grave->property) == raft::Check::agreed_observations;
+        return grave->check == raft::Check::agreed_observations;
     return traits.has_own_state &&
            (detected.contradiction() != nullptr ||
             (!trace.findings.empty() && trace.findings.front().verdict == "expectation"));

@@ -183,7 +183,6 @@ class OfflineJudge {
         if (call == ordinals_.end()) return;
         const linearizability::History& history = judgement_.history;
         safety_.findings().add(
-            raft::Check::exactly_once,
             executed_again(call->second.first, call->second.second, event,
                            &history.operations()[history.index_of(call->first)]));
     }

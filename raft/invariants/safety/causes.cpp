@@ -43,7 +43,7 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
         const Linked& earlier = violations_[position];
         const Violation& hazard = earlier.violation;
         if (hazard.gravity != Gravity::hazard || stake_of(hazard) != AtRisk::everything) continue;
-        if (!can_lead_to(check_of(hazard), check_of(effect.violation))) continue;
+        if (!can_lead_to(hazard.check, effect.violation.check)) continue;
         if (hazard.involved.empty() || effect.violation.involved.empty()) continue;
         const std::vector<EntryId>& entries = effect.violation.entries;
         const bool is_same_term =
@@ -54,7 +54,7 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
         const bool has_part =
             std::ranges::contains(involved, hazard.involved[0]) ||
             cluster.servers[hazard.involved[0].value].elected_in >= earlier.term ||
-            check_of(hazard) == Check::entries_from_winner;
+            hazard.check == Check::entries_from_winner;
         if ((is_same_term && has_part) || is_still_in_use) return position;
     }
     return std::nullopt;
@@ -63,7 +63,7 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
 // A snapshot with the wrong members is to blame only for what a server does that has loaded it.
 Causes::Position Causes::wrong_snapshot_behind(const Violation& effect,
                                                const ObservedCluster& cluster) const {
-    if (effect.involved.empty() || !can_lead_to(Check::snapshot_members, check_of(effect)))
+    if (effect.involved.empty() || !can_lead_to(Check::snapshot_members, effect.check))
         return std::nullopt;
     const Index loaded = cluster.servers[effect.involved[0].value].loaded;
     for (std::size_t position = 0; position < violations_.size(); ++position) {

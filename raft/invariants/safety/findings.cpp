@@ -53,8 +53,8 @@ constexpr Successor successors[] = {
 
 Violation violation_of(Check check, std::string_view variant, std::string sentence) {
     Violation violation;
-    violation.property = name_of(check);
-    violation.id = fmt::format("{}.{}", violation.property, variant);
+    violation.check = check;
+    violation.id = fmt::format("{}.{}", name_of(check), variant);
     violation.signature = old_signature(violation.id);
     violation.sentence = std::move(sentence);
     violation.gravity = check_row(check).gravity;
@@ -74,11 +74,9 @@ std::set<std::string> excuses_for(std::string_view id, std::string_view signatur
     return excuses;
 }
 
-void Findings::add(Check check, Violation violation) {
-    CHECK(violation.property == name_of(check), "a violation of {} was added as one of {}",
-          violation.property, name_of(check));
+void Findings::add(Violation violation) {
+    const Check check = violation.check;
     if (is_skipped(check)) return;
-    violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
     violation.gravity = std::max(violation.gravity, check_row(check).gravity);
     if (std::string word = word_for(violation); !word.empty()) {
         std::set<std::string> names = excuses_for(violation.id, violation.signature, known_);
@@ -102,7 +100,7 @@ bool Findings::has_room(Check check, Gravity gravity) const {
     if (gravity == Gravity::advice || has_room(check) || is_skipped(check)) return has_room(check);
     std::uint32_t grave = 0;
     for (const Violation& each : kept_)
-        if (each.property == name_of(check) && each.gravity != Gravity::advice) ++grave;
+        if (each.check == check && each.gravity != Gravity::advice) ++grave;
     return grave < kept_per_check;
 }
 
@@ -110,13 +108,11 @@ void Findings::find_the_first() {
     first_property_ = first_rule_ = std::nullopt;
     for (std::size_t i = 0; i < kept_.size(); ++i) {
         const Violation& each = kept_[i];
-        std::optional<std::size_t>& first =
-            each.severity == Violation::property_broken ? first_property_ : first_rule_;
+        std::optional<std::size_t>& first = is_property(each.check) ? first_property_ : first_rule_;
         const bool is_graver = first && kept_[*first].gravity == Gravity::advice &&
-                               each.gravity != Gravity::advice &&
-                               each.property == kept_[*first].property;
+                               each.gravity != Gravity::advice && each.check == kept_[*first].check;
         const bool is_older_rule =
-            first && precedence_of(each.property) < precedence_of(kept_[*first].property);
+            first && check_row(each.check).precedence < check_row(kept_[*first].check).precedence;
         if (!first || is_graver || is_older_rule) first = i;
     }
 }
@@ -145,7 +141,7 @@ void Findings::excuse_consequences(
         std::string word = harm_behind(violation, excused_);
         if (word.empty()) word = hazard_behind(violation);
         if (word.empty()) continue;
-        --counts_[std::to_underlying(check_of(violation))];
+        --counts_[std::to_underlying(violation.check)];
         excuse({std::move(violation), std::move(word), true});
         kept_.erase(kept_.begin() + static_cast<std::ptrdiff_t>(i));
         i = kept_.size();  // it may explain those after it

@@ -22,11 +22,7 @@ namespace whitewater::raft {
 using CheckSet = std::bitset<check_count>;  // by Check
 
 struct Violation {
-    // Users notice a broken property. A broken rule explains how it could happen.
-    enum Severity : std::uint8_t { property_broken, rule_broken };
-
-    std::string property;  // the name of the check: name_of(Check)
-    Severity severity{};
+    Check check{};
     std::string sentence;   // who did what, and why that is wrong; one to three sentences
     std::string signature;  // what earlier versions printed in place of the ID
     Time at;
@@ -38,6 +34,7 @@ struct Violation {
     std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
     Gravity gravity{};                    // that of its check, or lighter
     bool is_about_read = false;           // the acknowledged entry holds a read, and no write
+    bool is_early_replication = false;    // a leader sent a message before its term was durable
 };
 
 // The violations with one ID that don't count, because of one known word.
@@ -71,10 +68,9 @@ class Findings {
     bool has_room(Check check) const { return count(check) < kept_per_check && !is_skipped(check); }
     // The same for one of this gravity. Advice doesn't take the room of what is graver.
     bool has_room(Check check, Gravity gravity) const;
-    // Counts the violation, sets its severity, and keeps it if there is room. Ignores it if the
-    // check is skipped. Its gravity becomes that of the check, unless it is lighter.
-    // REQUIRES: violation.property == name_of(check).
-    void add(Check check, Violation violation);
+    // Counts the violation, and keeps it if there is room. Ignores it if the check is skipped. Its
+    // gravity becomes that of the check, unless it is lighter.
+    void add(Violation violation);
     // Counts a violation that won't be kept, which saves describing it.
     void count_only(Check check) {
         if (!is_skipped(check)) ++counts_[std::to_underlying(check)];

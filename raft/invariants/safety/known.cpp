@@ -47,9 +47,9 @@ void KnownHazards::note(const Violation& violation, const std::string& word,
                         const ObservedCluster& cluster) {
     if (violation.gravity != Gravity::hazard || violation.involved.empty()) return;
     // A needless election is safe, so it explains no other finding.
-    if (check_of(violation) == Check::pre_vote_first) return;
+    if (violation.check == Check::pre_vote_first) return;
     const ObservedServer& server = cluster.servers[violation.involved.front().value];
-    const Hazard fresh{word, check_of(violation), stake_of(violation), server.self, server.term};
+    const Hazard fresh{word, violation.check, stake_of(violation), server.self, server.term};
     const auto existing = std::ranges::find_last_if(hazards_, [&](const Hazard& earlier) {
         return earlier.term == fresh.term && earlier.server == fresh.server &&
                earlier.stake == fresh.stake && earlier.check == fresh.check && earlier.word == word;
@@ -96,7 +96,7 @@ std::string KnownHazards::first_cause_of(const Violation& violation,
 
 bool KnownHazards::leads_to(const Hazard& hazard, const Violation& violation,
                             const ObservedCluster& cluster) const {
-    const Check check = check_of(violation);
+    const Check check = violation.check;
     if (!can_lead_to(hazard.check, check)) return false;
     return is_property(check) ? does_harm(hazard, violation, cluster)
                               : breaks_rule(hazard, violation, cluster);
@@ -114,7 +114,7 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
         // A rule without entries is about an election. An unsaved vote of n2 explains at once
         // that n1 won with too few durable votes. It explains a second vote of n2 only after a
         // restart has made n2 forget the first.
-        const bool is_count = check_of(rule) == Check::quorum_recount;
+        const bool is_count = rule.check == Check::quorum_recount;
         const bool affects_election =
             hazard.stake == AtRisk::promised_vote
                 ? is_count || hazard.is_forgotten
@@ -246,20 +246,16 @@ bool is_local_rule(const Violation& violation) {
         counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
         commits_own_term_only, durable_state_recovered, keeps_saved_vote};
     return stake_of(violation) == AtRisk::promised_vote ||
-           std::ranges::contains(rules, check_of(violation));
+           std::ranges::contains(rules, violation.check);
 }
 
 }  // namespace
-
-Check check_of(const Violation& violation) {
-    return *check_named(violation.property);
-}
 
 // Returns what a broken rule puts at risk, which limits the later violations that it can explain. A
 // rule about configurations or about who may lead risks everything. For most others, it matters
 // whether the violation names an entry, or is only about a term or a vote.
 AtRisk stake_of(const Violation& hazard) {
-    const Check check = check_of(hazard);
+    const Check check = hazard.check;
     if (check == overlapping_quorums || check == one_change_at_a_time ||
         check == latest_configuration || check == contiguous_log || check == members_as_requested ||
         check == committed_configuration || check == entries_from_winner)
@@ -283,7 +279,7 @@ bool can_lead_to(Check cause, Check effect) {
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {
     for (const ExcusedViolation& known : excused)
         if (known.violation.gravity == Gravity::harm &&
-            can_lead_to(check_of(known.violation), state_machine_safety))
+            can_lead_to(known.violation.check, state_machine_safety))
             return &known;
     return nullptr;
 }
@@ -294,13 +290,13 @@ const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excus
 // known violation, so it is still reported. Second, a server has no excuse for breaking a rule that
 // doesn't depend on the others.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
-    if (check_of(violation) == read_covers_writes)
+    if (violation.check == read_covers_writes)
         return cause_of_wrong_answer(violation.event, violation.involved, excused);
     const ExcusedViolation* harm = divergence_in(excused);
     if (harm == nullptr || violation.event < harm->violation.event) return {};
     if (violation.gravity != Gravity::hazard) return harm->word;
     const bool is_cause = violation.event == harm->violation.event &&
-                          can_lead_to(check_of(violation), check_of(harm->violation));
+                          can_lead_to(violation.check, harm->violation.check);
     return is_cause || is_local_rule(violation) ? "" : harm->word;
 }
 
@@ -311,11 +307,12 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
     for (const ExcusedViolation& known : excused) {
         const Violation& cause = known.violation;
         if (cause.event > event || cause.gravity == Gravity::advice ||
-            !can_lead_to(check_of(cause), linearizability))
+            !can_lead_to(cause.check, linearizability))
             continue;
         // `--known unobserved_violation` covers a stale read index that no client noticed. It
         // doesn't cover a wrong answer that a client got.
-        if (is_early_warning(cause.property) && check_in(known.word) != cause.property) continue;
+        const CheckRow& row = check_row(cause.check);
+        if (row.precedence != Precedence::usual && check_in(known.word) != row.name) continue;
         const bool has_answered =
             std::ranges::any_of(servers, [&](NodeId id) { return known.servers.contains(id); });
         if (cause.gravity == Gravity::harm || stake_of(cause) == AtRisk::everything ||

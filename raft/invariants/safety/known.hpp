@@ -33,9 +33,6 @@ enum class AtRisk : std::uint8_t {
     snapshot,          // nothing, until a server loads the snapshot; then everything
 };
 
-// Returns the check that reported the violation. REQUIRES, like all functions here:
-// `violation.property` is the name of a Check.
-Check check_of(const Violation& violation);
 // Returns the thing that this broken rule puts at risk, such as an election or acknowledged
 // entries.
 AtRisk stake_of(const Violation& hazard);

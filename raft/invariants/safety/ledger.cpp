@@ -16,7 +16,7 @@ namespace {
 // and sends entries while term 3 still isn't on disk. That is the same mistake.
 std::string known_early_vote_request(const Violation& violation, const Findings& findings,
                                      const ObservedCluster& cluster) {
-    if (violation.id != "persisted_before_sent.replication") return {};
+    if (!violation.is_early_replication) return {};
     const ObservedServer& sender = cluster.servers[violation.involved.front().value];
     if (sender.asked_in <= sender.disk.term()) return {};
     return findings.word_for(violation_of(Check::persisted_before_sent, "vote_request", ""));
@@ -59,12 +59,11 @@ bool Ledger::wants(Check check, Excuse excuse) {
 // earlier violations of its call. But once a property is broken for no known reason, that may be
 // the cause of anything later, so no listed rule explains those.
 void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
-    const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;
-    if (causes && findings.fails(violation.gravity) && !findings.is_skipped(check))
+    if (causes && findings.fails(violation.gravity) && !findings.is_skipped(violation.check))
         causes->add(violation, cluster);
     // Without any `--known`, nothing can be excused as a consequence.
-    if (!findings.ignores_any()) return findings.add(check, std::move(violation));
+    if (!findings.ignores_any()) return findings.add(std::move(violation));
 
     std::string word = findings.word_for(violation);
     if (word.empty()) word = known_early_vote_request(violation, findings, cluster);
@@ -72,7 +71,7 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     if (is_known_hazard) known_hazards_.note(violation, word, cluster);
     const std::uint64_t first_excusable_event =
         is_known_hazard ? start_of_call(violation, findings.all()) : violation.event;
-    findings.add(check, std::move(violation));
+    findings.add(std::move(violation));
     const Violation* harm = findings.first_property();
     const bool is_after_harm = harm != nullptr && harm->event < first_excusable_event;
     if (is_after_harm && word.empty()) return;

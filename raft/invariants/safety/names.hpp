@@ -367,16 +367,6 @@ constexpr std::optional<Check> check_named(std::string_view name) {
     return std::nullopt;
 }
 
-// Returns `usual` for a name that is no check.
-constexpr Precedence precedence_of(std::string_view name) {
-    const std::optional<Check> check = check_named(name);
-    return check ? check_row(*check).precedence : Precedence::usual;
-}
-
-constexpr bool is_early_warning(std::string_view name) {
-    return precedence_of(name) != Precedence::usual;
-}
-
 // Returns all names, in the order of the table.
 std::span<const std::string_view> check_names();
 

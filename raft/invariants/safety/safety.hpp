@@ -73,7 +73,7 @@ enum class Symptom : std::uint8_t {
 //     elected.term = {4};
 //     checker.observe(elected, now, event);
 //     if (const Violation* violation = checker.findings().verdict())
-//         report(violation->property, violation->sentence);
+//         report(violation->id, violation->sentence);
 //
 // raft/interface/observation.hpp lists the observations. The checker relies on four things:
 //   - Observations arrive in the order in which they happened, over all servers.

@@ -53,7 +53,7 @@ const sim::Record* wrong_read(const sim::TraceFinding& answer, const raft::Cause
 // reader's server has stayed in that term.
 bool is_lease_behind(const Violation& violation, const sim::Record& read, const sim::Trace& trace) {
     const std::vector<NodeId>& servers = violation.involved;
-    if (violation.property != name_of(raft::Check::exclusive_lease) || violation.event > read.seq ||
+    if (violation.check != raft::Check::exclusive_lease || violation.event > read.seq ||
         !std::ranges::contains(servers, read.node))
         return false;
     for (Seq seq = violation.event + 1; seq < read.seq; ++seq) {
@@ -64,8 +64,8 @@ bool is_lease_behind(const Violation& violation, const sim::Record& read, const 
 }
 
 bool is_about_read(const Violation& violation) {
-    return violation.property == name_of(raft::Check::read_covers_writes) ||
-           violation.property == name_of(raft::Check::read_is_confirmed);
+    return violation.check == raft::Check::read_covers_writes ||
+           violation.check == raft::Check::read_is_confirmed;
 }
 
 // Returns the violation with which the report begins. Returns null if it begins with a panic, or
@@ -103,8 +103,7 @@ raft::Findings related_violations(const raft::Findings& violations, const sim::T
         const auto is_same = [&](const Violation& other) {
             return other.event == violation.event && other.sentence == violation.sentence;
         };
-        if (std::ranges::none_of(kept.all(), is_same))
-            kept.add(raft::check_of(violation), violation);
+        if (std::ranges::none_of(kept.all(), is_same)) kept.add(violation);
     }
     return kept;
 }

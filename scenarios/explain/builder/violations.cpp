@@ -43,22 +43,21 @@ std::string rule_sentence(raft::Check check) {
 std::string summary_of_violation(const Violation& violation) {
     constexpr std::ptrdiff_t min_words = 10;
     std::string action = kv::first_sentence_of(violation.sentence);
-    const std::optional<raft::Check> check = raft::check_named(violation.property);
-    if (!check || raft::is_property(*check) || std::ranges::count(action, ' ') >= min_words)
+    if (raft::is_property(violation.check) || std::ranges::count(action, ' ') >= min_words)
         return action;
     action.pop_back();
-    return fmt::format("{}, but in a correct Raft, {}.", action, raft::check_row(*check).meaning);
+    return fmt::format("{}, but in a correct Raft, {}.", action,
+                       raft::check_row(violation.check).meaning);
 }
 
 // `opening` precedes the name of the check.
 Statement violation_at(const TraceIndex& trace, const Violation& found, const char* opening) {
     Statement violation = trace.about(found.event, Topic::violation);
     violation.entries = found.entries;
-    violation.check = found.property;
+    violation.check = name_of(found.check);
     violation.gist = summary_of_violation(found);
-    if (const auto check = raft::check_named(found.property))
-        violation.rule = rule_sentence(*check);
-    return violation.say(fmt::format("The run {} \"{}\": {}", opening, kv::spaced(found.property),
+    violation.rule = rule_sentence(found.check);
+    return violation.say(fmt::format("The run {} \"{}\": {}", opening, kv::spaced(violation.check),
                                      with_period(found.sentence)));
 }
 
@@ -98,8 +97,7 @@ void ExplanationBuilder::add_violations() {
     // early warning, such as a snapshot with the wrong members, may precede the rule that names a
     // failure.
     const Violation* grave = first_serious_violation(detected_.findings);
-    if (grave != nullptr && grave->event != earliest.event &&
-        grave->severity == Violation::rule_broken) {
+    if (grave != nullptr && grave->event != earliest.event && !is_property(grave->check)) {
         std::vector<Statement> statements = trigger_of(trace_, grave->event);
         statements.insert(statements.begin(), violation_at(trace_, *grave, "also violated"));
         steps_.add(essential, std::move(statements));
@@ -112,13 +110,13 @@ void ExplanationBuilder::add_violations() {
 // If a client got a wrong answer because a write was missing, violations between `first` and the
 // acknowledgment of that write are unrelated.
 void ExplanationBuilder::add_later_violations(const Violation& first) {
-    std::set<std::string> properties{first.property};
+    std::set<raft::Check> properties{first.check};
     for (const Violation& found : detected_.findings.all()) {
         const bool is_unrelated = missing_write_acked_ != 0 && found.event < missing_write_acked_ &&
                                   found.event > first.event;
-        if (found.severity != Violation::property_broken || is_unrelated) continue;
+        if (!is_property(found.check) || is_unrelated) continue;
         // Another name for the same event says nothing new.
-        if (properties.insert(found.property).second && found.event != first.event &&
+        if (properties.insert(found.check).second && found.event != first.event &&
             properties.size() <= max_later_violations + 1)
             steps_.add(essential, {violation_at(trace_, found, "also violated")});
     }
@@ -130,7 +128,7 @@ void ExplanationBuilder::add_violation(const Violation& found) {
     const Violation* property = detected_.findings.first_property();
     std::vector<Statement> told{violation_at(
         trace_, found, &found == property ? "violated the property" : "violated the invariant")};
-    const std::optional<raft::Check> check = raft::check_named(found.property);
+    const raft::Check check = found.check;
     // If the entry was lost later, its history says more.
     if (check == raft::Check::commits_own_term_only && property == nullptr) {
         const Term term = trace_.server(seen.node, seen.seq).term_at(Index{seen.a});
@@ -266,7 +264,7 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     add_event(detail, trace_.previous(seen.node, found.event, is_snapshot));
     add_configurations(found.event);
     add_lost_entry(found.event);
-    const std::optional<raft::Check> check = raft::check_named(found.property);
+    const raft::Check check = found.check;
     if (check == raft::Check::latest_configuration)
         add_last(TraceKind::truncated, seen.node, found.event);
     if (check == raft::Check::exclusive_lease) {

@@ -146,7 +146,7 @@ TEST(Cluster, AppliesARetryOnceAndReportsAViolationOtherwise) {
     Cluster broken(cluster_of(3));
     const raft::Violation* found = after_a_lost_answer(broken);
     ASSERT_NE(found, nullptr);
-    EXPECT_EQ(found->property, "exactly_once");
+    EXPECT_EQ(found->check, raft::Check::exactly_once);
     EXPECT_EQ(broken.store(node(1))->read("x"), "aa");
 }
 

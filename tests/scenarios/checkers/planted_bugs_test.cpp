@@ -42,7 +42,7 @@ Search search_for(const std::string& check, const std::string& bug) {
     RunOptions options;
     options.watch = [&search](const kv::Cluster& cluster) {
         if (const raft::Violation* rule = cluster.safety().findings().first_rule())
-            search.first_rules.insert(rule->property);
+            search.first_rules.emplace(name_of(rule->check));
     };
     for (; options.seed <= scenario.setup.must->seeds && !search.is_violated; ++options.seed) {
         const std::vector<Finding> found = run(scenario, options).findings;

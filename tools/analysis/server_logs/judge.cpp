@@ -50,7 +50,7 @@ class VerdictBuilder {
             violation.involved.push_back(NodeId{static_cast<std::uint32_t>(event->server + 1)});
         violation.entries = std::move(involved.entries);
         for (raft::EntryId& entry : violation.entries) entry.index.value -= logs_.index_shift;
-        verdict_.findings.add(check, std::move(violation));
+        verdict_.findings.add(std::move(violation));
     }
 
     // Returns the line of the event, such as "n2.log:17".

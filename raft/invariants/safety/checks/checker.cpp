@@ -23,6 +23,7 @@ void Checker::add_to_ledger(Check check, Excuse excuse, ViolationDetails details
     violation.involved = std::move(details.involved);
     violation.entries = std::move(details.entries);
     violation.is_about_read = details.is_about_read;
+    violation.is_early_replication = details.is_early_replication;
     violation.events = {cluster_.event};
     if (details.earlier_event != 0) violation.events.push_back(details.earlier_event);
     ledger_.add(std::move(violation), excuse, cluster_);

@@ -22,7 +22,8 @@ struct ViolationDetails {
     std::uint64_t earlier_event = 0;  // the one that it conflicts with; 0: none or unknown
     std::string sentence{};
     std::string danger{};        // follows the sentence, unless the judge finds that there is none
-    bool is_about_read = false;  // see Violation::is_about_read
+    bool is_about_read = false;  // see Violation
+    bool is_early_replication = false;  // likewise
 
     ViolationDetails about_read(bool is_read) && {
         is_about_read = is_read;

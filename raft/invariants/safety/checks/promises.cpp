@@ -213,7 +213,9 @@ bool PromiseChecker::persisted_before_sent_of_ack(const ObservedServer& s, const
                       term)
                 : fmt::format("After a crash, it may lead term {} again, with other entries.",
                               term);
-        return details({is_for_votes ? "vote_request" : "replication", {s.self, request.to}},
+        return details({.variant = is_for_votes ? "vote_request" : "replication",
+                        .involved = {s.self, request.to},
+                        .is_early_replication = !is_for_votes},
                        "{} {} before that term was durable: its disk had term {}.", s.self, what,
                        s.disk.term())
             .with_danger(danger + std::string(request.precedes_save ? about_order : ""));

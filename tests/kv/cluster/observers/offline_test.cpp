@@ -83,7 +83,7 @@ class StormyRun {
 };
 
 auto all_of(const raft::Violation& v) {
-    return std::tie(v.property, v.severity, v.sentence, v.signature, v.at, v.event, v.involved);
+    return std::tie(v.check, v.sentence, v.signature, v.at, v.event, v.involved);
 }
 
 void expect_equal(const raft::Findings& live, const raft::Findings& offline) {
@@ -137,7 +137,8 @@ std::string first_found(std::string_view bug) {
         const raft::Findings& live = run.cluster.safety().findings();
         EXPECT_FALSE(live.is_empty()) << "seed " << seed;
         expect_same_judgement(run);
-        if (live.first_property() != nullptr) return live.first_property()->property;
+        if (live.first_property() != nullptr)
+            return std::string(name_of(live.first_property()->check));
     }
     return "nothing";
 }

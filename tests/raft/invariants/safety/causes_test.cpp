@@ -3,15 +3,13 @@
 
 #include <gtest/gtest.h>
 
-#include <string>
-
 namespace whitewater::raft::causes_test {
 namespace {
 
-Violation violation_by(NodeId server, const std::string& check, std::uint64_t event) {
+Violation violation_by(NodeId server, Check check, std::uint64_t event) {
     Violation violation;
-    violation.property = check;
-    violation.gravity = check_row(*check_named(check)).gravity;
+    violation.check = check;
+    violation.gravity = check_row(check).gravity;
     violation.event = event;
     violation.involved = {server};
     return violation;
@@ -25,8 +23,8 @@ std::size_t length_of_chain(NodeId leader, Term last_won_by_n3) {
     for (ObservedServer& server : cluster.servers) server.term = {2};
     cluster.server(node(3)).elected_in = last_won_by_n3;
     Causes causes;
-    causes.add(violation_by(node(3), "committed_configuration", 10), cluster);
-    causes.add(violation_by(leader, "election_safety", 20), cluster);
+    causes.add(violation_by(node(3), Check::committed_configuration, 10), cluster);
+    causes.add(violation_by(leader, Check::election_safety, 20), cluster);
     return causes.leading_to(20).size();
 }
 

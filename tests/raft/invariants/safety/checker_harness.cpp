@@ -280,7 +280,7 @@ std::string CheckerHarness::advice() const {
 
 const Violation* CheckerHarness::first(Check check) const {
     for (const Violation& violation : safety.findings().all()) {
-        if (violation.property == name_of(check)) return &violation;
+        if (violation.check == check) return &violation;
     }
     return nullptr;
 }

@@ -22,7 +22,7 @@ TEST(Durability, ReportsALeaderWithoutAnAcknowledgedWrite) {
     EXPECT_EQ(harness.broken(), "leader_completeness durability ");
     EXPECT_TRUE(harness.reports(Check::durability, {"n3", "1 (term 1)", "n1", "n2"}));
     // Users notice the lost write, so it names the verdict.
-    EXPECT_EQ(harness.safety.findings().first_property()->property, "durability");
+    EXPECT_EQ(harness.safety.findings().first_property()->check, Check::durability);
 }
 
 TEST(Durability, RequiresTheLastAcknowledgedWriteOfALeader) {

@@ -30,7 +30,7 @@ TEST(ElectionSafety, ComparesEveryFurtherLeaderWithTheFirst) {
     for (NodeId n : {n1, n2, n3}) harness.elect(n, 1, n);
     EXPECT_EQ(harness.safety.findings().count(Check::election_safety), 2U);
     for (const Violation& violation : harness.safety.findings().all()) {
-        if (violation.property == "election_safety") {
+        if (violation.check == Check::election_safety) {
             EXPECT_EQ(violation.involved.back(), n1);
         }
     }

@@ -78,7 +78,7 @@ TEST(Evidence, ThatIsMissingAlsoKeepsAViolationOutOfTheKnownOnes) {
     harness.hide(roles);
     raft::Findings& findings = harness.safety.findings();
     findings.ignore({"election_safety"});
-    findings.add(Check::election_safety, violation_of(Check::election_safety, "two_leaders", ""));
+    findings.add(violation_of(Check::election_safety, "two_leaders", ""));
     EXPECT_TRUE(findings.excused().empty());
 }
 

@@ -5,14 +5,12 @@
 
 #include <string>
 
-#include "sim/base/check.hpp"
-
 namespace whitewater::raft::findings_test {
 namespace {
 
 Violation violation_of(Check check, std::uint64_t event = 0) {
     Violation violation;
-    violation.property = name_of(check);
+    violation.check = check;
     violation.event = event;
     return violation;
 }
@@ -71,25 +69,24 @@ TEST(Findings, AreEmptyAtFirst) {
 
 TEST(Findings, NameTheVerdictAfterTheFirstPropertyEvenIfARuleBrokeEarlier) {
     Findings findings;
-    findings.add(Check::quorum_recount, violation_of(Check::quorum_recount, 1));
-    EXPECT_EQ(findings.verdict()->property, "quorum_recount");
-    findings.add(Check::monotonic_term, violation_of(Check::monotonic_term, 2));
-    findings.add(Check::durability, violation_of(Check::durability, 3));
-    findings.add(Check::election_safety, violation_of(Check::election_safety, 4));
-    EXPECT_EQ(findings.verdict()->property, "durability");
-    EXPECT_EQ(findings.first_property()->severity, Violation::property_broken);
-    EXPECT_EQ(findings.first_rule()->property, "quorum_recount");
-    EXPECT_EQ(findings.first_rule()->severity, Violation::rule_broken);
+    findings.add(violation_of(Check::quorum_recount, 1));
+    EXPECT_EQ(findings.verdict()->check, Check::quorum_recount);
+    findings.add(violation_of(Check::monotonic_term, 2));
+    findings.add(violation_of(Check::durability, 3));
+    findings.add(violation_of(Check::election_safety, 4));
+    EXPECT_EQ(findings.verdict()->check, Check::durability);
+    EXPECT_EQ(findings.first_property()->check, Check::durability);
+    EXPECT_EQ(findings.first_rule()->check, Check::quorum_recount);
 }
 
 TEST(Findings, KeepTheFirstFewOfEachCheckAndCountAll) {
     Findings findings;
     for (std::uint64_t i = 0; i < 100; ++i) {
         EXPECT_EQ(findings.has_room(Check::log_matching), i < Findings::kept_per_check);
-        findings.add(Check::log_matching, violation_of(Check::log_matching, i));
+        findings.add(violation_of(Check::log_matching, i));
     }
     findings.count_only(Check::log_matching);
-    findings.add(Check::durability, violation_of(Check::durability, 100));
+    findings.add(violation_of(Check::durability, 100));
     EXPECT_EQ(findings.count(Check::log_matching), 101U);
     EXPECT_EQ(findings.count(Check::durability), 1U);
     ASSERT_EQ(findings.all().size(), Findings::kept_per_check + 1);
@@ -112,7 +109,7 @@ TEST(CheckNames, GiveEachHazardAHarmAndAdviceNone) {
 
 TEST(Findings, FailOnAdviceAtFirst) {
     Findings findings;
-    findings.add(Check::monotonic_match, violation_of(Check::monotonic_match));
+    findings.add(violation_of(Check::monotonic_match));
     EXPECT_EQ(findings.first_rule()->gravity, Gravity::advice);
     EXPECT_TRUE(findings.advice().empty());
 }
@@ -123,13 +120,13 @@ TEST(Findings, KeepWhatIsTooLightApartAndOnceForEachId) {
     for (const char* variant : {"a", "a", "b", "a", "b", "a"}) {
         Violation light = raft::violation_of(Check::quorum_recount, variant, "");
         light.gravity = Gravity::advice;
-        findings.add(Check::quorum_recount, light);
+        findings.add(light);
     }
     EXPECT_TRUE(findings.is_empty());
     EXPECT_EQ(findings.verdict(), nullptr);
     ASSERT_EQ(findings.advice().size(), 2U);
     EXPECT_EQ(findings.advice()[1].id, "quorum_recount.b");
-    findings.add(Check::quorum_recount, violation_of(Check::quorum_recount));
+    findings.add(violation_of(Check::quorum_recount));
     EXPECT_EQ(findings.first_rule()->gravity, Gravity::hazard);
 }
 
@@ -137,18 +134,12 @@ TEST(Findings, LetAHazardPassTheAdviceOfItsCheck) {
     Findings findings;
     Violation light = violation_of(Check::quorum_recount, 1);
     light.gravity = Gravity::advice;
-    for (int i = 0; i < 9; ++i) findings.add(Check::quorum_recount, light);
-    findings.add(Check::monotonic_term, violation_of(Check::monotonic_term, 2));
+    for (int i = 0; i < 9; ++i) findings.add(light);
+    findings.add(violation_of(Check::monotonic_term, 2));
     EXPECT_EQ(findings.first_rule()->event, 1U);
-    for (int i = 0; i < 9; ++i)
-        findings.add(Check::quorum_recount, violation_of(Check::quorum_recount, 3));
+    for (int i = 0; i < 9; ++i) findings.add(violation_of(Check::quorum_recount, 3));
     EXPECT_EQ(findings.first_rule()->event, 3U);
     EXPECT_EQ(findings.all().size(), 2 * Findings::kept_per_check + 1);
-}
-
-TEST(Findings, RejectAViolationWithTheNameOfAnotherCheck) {
-    Findings findings;
-    EXPECT_THROW(findings.add(Check::log_matching, violation_of(Check::durability)), CheckFailure);
 }
 
 }  // namespace
