@@ -65,7 +65,7 @@ void judge_as(const Log& log) {
 }
 
 void judge_unknown_fields(const Log& log) {
-    tools::CheckHistoryOptions options;
+    analysis::HistoryOptions options;
     options.budget = std::chrono::milliseconds(10);
     if (const auto verdict = analysis::judge_log(log, "", options.budget))
         for (const Omission& each : doubtful_fields(log, verdict.value(), options))

@@ -15,6 +15,7 @@
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/fuzz/trace_checksums.hpp"
 #include "tools/analysis/diff/diff.hpp"
+#include "tools/whitewater/traces/diff/comparison_text.hpp"
 #include "tools/whitewater/traces/show.hpp"
 
 namespace whitewater::fuzz {
@@ -105,7 +106,7 @@ void check_comparison(const sim::Trace& trace) {
     std::erase_if(shorter.texts, [&](const sim::Trace::TextOf& text) { return text.seq == last; });
     const analysis::Comparison comparison = analysis::compare(trace, shorter);
     CHECK(comparison.same == last - 1 && comparison.differences.size() == 1);
-    CHECK(!analysis::format_comparison(trace, shorter, comparison, {}).empty());
+    CHECK(!tools::format_comparison(trace, shorter, comparison, {}).empty());
 }
 
 void check_trace(const sim::Trace& trace) {

@@ -53,6 +53,12 @@ Diagnostic Log::located(Diagnostic error) const {
     return error;
 }
 
+void Log::ignore(const Ignored& ignored, int line) {
+    if (parts.empty()) return omissions.note(ignored, file, line);
+    const Place place = place_of(line);
+    omissions.note(ignored, place.file, place.line);
+}
+
 std::optional<Diagnostic> Log::missing_value_error(const Logged& logged) const {
     const bool is_there = logged.has_result || format == Format::json_lines;
     if (logged.ending != Ending::ok || is_there) return std::nullopt;

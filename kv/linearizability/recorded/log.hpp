@@ -182,6 +182,9 @@ struct Log {
     // Moves an error about a line of the log to that place.
     Diagnostic located(Diagnostic error) const;
 
+    // Counts something that was ignored or assumed in this line of the log.
+    void ignore(const Ignored& ignored, int line);
+
     // Returns an error if the operation ended `ok` but its end has no value, not even nil: the line
     // was cut off. In JSON Lines a missing value is valid and means null.
     std::optional<Diagnostic> missing_value_error(const Logged& logged) const;

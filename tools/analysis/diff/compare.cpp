@@ -232,6 +232,20 @@ class Comparer {
 
 }  // namespace
 
+// Follows the event's causes back for as long as they are at the same server and instant, but not
+// beyond the end of a message. The result is what made the server act, such as a delivery or a
+// timer.
+sim::Seq input_of(const sim::Trace& trace, sim::Seq event) {
+    while (true) {
+        const sim::Record& effect = trace.records[event - 1];
+        if (effect.cause == 0 || effect.cause >= event || explain::ends_message(effect)) break;
+        const sim::Record& cause = trace.records[effect.cause - 1];
+        if (cause.node != effect.node || cause.time != effect.time) break;
+        event = effect.cause;
+    }
+    return event;
+}
+
 Comparison compare(const Trace& a, const Trace& b) {
     return Comparer(a, b).compare();
 }

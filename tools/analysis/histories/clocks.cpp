@@ -68,16 +68,11 @@ std::string quoted_time(const Log& log, const LoggedTime& time) {
     return fmt::format("{} in {}", text, log.line_text(time.line));
 }
 
-linearizability::Omission doubt_about_time(const Log& log, const LoggedTime& time,
-                                           std::string_view name, const std::string& why) {
-    const Place place = log.place_of(time.line);
-    return {.kind = linearizability::Ignored::Kind::assumption,
-            .name = std::string(name),
-            .doubt = linearizability::Doubt::of_any_verdict,
-            .why = log.store->keep(why),
-            .count = 1,
-            .file = place.file,
-            .line = place.line};
+DoubtfulLine doubt_about_time(const Log& log, const LoggedTime& time, std::string_view name,
+                              const std::string& why) {
+    return {{linearizability::Ignored::Kind::assumption, name,
+             linearizability::Doubt::of_any_verdict, log.store->keep(why)},
+            time.line};
 }
 
 constexpr std::size_t up_to_minutes = std::string_view("2026-03-01T10:00").size();
@@ -262,7 +257,7 @@ void add_units(const Log& log, TimeDefects& defects) {
                          fmt::format("seems to count {}, but {} counts {}", other_unit,
                                      quoted_time(log, first_time), first_unit)));
     if (log.format == linearizability::Format::json_lines)
-        defects.doubts.back().readings = "--field unit=mixed";
+        defects.doubts.back().doubt.readings = "--field unit=mixed";
 }
 
 }  // namespace

@@ -9,41 +9,34 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/recorded/log.hpp"
-#include "tools/analysis/histories/judge_log.hpp"
-#include "tools/whitewater/check/histories/history.hpp"
+#include "tools/analysis/histories/judge_history.hpp"
 
 namespace whitewater::analysis {
 
+// A guess or an omission in one line of a log, which could make its verdict wrong.
+struct DoubtfulLine {
+    linearizability::Ignored doubt;
+    int line = 0;
+};
+
 // Returns the verdict of another reading if it differs from `verdict`.
 std::optional<LogVerdict> other_verdict(const linearizability::Log& reading,
-                                        const LogVerdict& verdict,
-                                        const tools::CheckHistoryOptions& options);
+                                        const LogVerdict& verdict, const HistoryOptions& options);
 
 // Judges the other readings of the log, and adds a doubt to its omissions for each that has another
 // verdict. `exact` is the log with its spellings kept apart, if it has any.
 void try_other_readings(linearizability::Log& log, const std::optional<linearizability::Log>& exact,
-                        const LogVerdict& verdict, const tools::CheckHistoryOptions& options);
-
-// Returns a command for each reading of each doubt, and one that ignores them all.
-//
-// People try the first command, so that one must not hide a violation. The readings that keep all
-// evidence come first. Ignoring confirms the verdict `as_read`, so it comes next after a violation,
-// and last after a pass.
-std::vector<std::string> commands_to_settle(const std::vector<linearizability::Omission>& doubts,
-                                            linearizability::Judgement as_read,
-                                            const tools::CheckHistoryOptions& options);
+                        const LogVerdict& verdict, const HistoryOptions& options);
 
 // Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
 //
 // If it has merged any spellings, returns a copy of the log in which they still differ. The caller
 // judges that, too. The copy has one more entry in its list of ignored input, to report if the two
 // verdicts differ.
-std::optional<linearizability::Log> unify_value_spellings(
-    linearizability::Log& log, const tools::CheckHistoryOptions& options);
+std::optional<linearizability::Log> unify_value_spellings(linearizability::Log& log,
+                                                          const HistoryOptions& options);
 
 // Finds signs that the times of a history were rounded, or come from clocks that differ.
 
@@ -52,7 +45,7 @@ struct TimeDefects {
     // answers would then pass.
     std::string why_orderless;
     // Rounded times among exact ones, and mixed units or zones. Either verdict may then be wrong.
-    std::vector<linearizability::Omission> doubts;
+    std::vector<DoubtfulLine> doubts;
     std::vector<std::string> notes;  // sentences that change no verdict
 };
 
@@ -65,9 +58,8 @@ TimeDefects time_defects_of(const linearizability::Log& log,
 // Changes `verdict`, which is that of the operations alone, unless the replies whose meaning is
 // known agree with it. Returns a doubt for each field whose meaning isn't known, unless one reading
 // of it fits the whole history.
-std::vector<linearizability::Omission> judge_replies(const linearizability::Log& log,
-                                                     const tools::CheckHistoryOptions& options,
-                                                     LogVerdict& verdict);
+std::vector<DoubtfulLine> judge_replies(const linearizability::Log& log,
+                                        const HistoryOptions& options, LogVerdict& verdict);
 
 // Decides by their values whether the unknown fields of a history could change its verdict.
 
@@ -76,31 +68,9 @@ std::vector<linearizability::Omission> judge_replies(const linearizability::Log&
 // of the history again.
 std::vector<linearizability::Omission> doubtful_fields(const linearizability::Log& log,
                                                        const LogVerdict& verdict,
-                                                       const tools::CheckHistoryOptions& options);
-
-// Says what was read of a history and what was ignored, as text and as JSON.
+                                                       const HistoryOptions& options);
 
 // Returns true if `names`, the values of --ignore, has the name of the ignored field or line.
 bool is_named_in(const std::vector<std::string>& names, const linearizability::Omission& omission);
-
-// Removes the unknown kinds of operations that `ignore` names, which the user thereby declares
-// read-only. Returns a sentence for each kind, or an error if a kind is a known one.
-Result<std::vector<std::string>> remove_ignored_operations(linearizability::Log& log,
-                                                           const std::vector<std::string>& ignore);
-
-// Returns the ignored lines, operations, and fields that could make this judgement wrong, except
-// those that `ignore` names.
-std::vector<linearizability::Omission> doubts_about(const linearizability::Log& log,
-                                                    linearizability::Judgement judgement,
-                                                    const std::vector<std::string>& ignore);
-
-// Returns "read as edn; ignored 2 fields (first: 'node' in line 1)".
-std::string format_and_ignored_text(const linearizability::Log& log);
-// Returns "'value' in line 4 may be what the operation read".
-std::string doubt_text(const linearizability::Log& log, const linearizability::Omission& doubt);
-
-// Returns an object with the count of each kind of omission, and the first of each name.
-nlohmann::ordered_json ignored_json(const linearizability::Log& log,
-                                    const std::vector<linearizability::Omission>& doubts);
 
 }  // namespace whitewater::analysis

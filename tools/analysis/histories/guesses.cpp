@@ -4,14 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstring>
 #include <map>
 #include <set>
 #include <vector>
 
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/histories/parse_data.hpp"
@@ -68,7 +66,7 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
     return *std::ranges::max_element(cells, {}, likeness);
 }
 
-void try_spaces(Log& log, const LogVerdict& verdict, const tools::CheckHistoryOptions& options) {
+void try_spaces(Log& log, const LogVerdict& verdict, const HistoryOptions& options) {
     const std::vector<TrimmedCell> cells = trimmed_cells(log);
     if (cells.empty()) return;
     Log with_spaces = *log.with_spaces;
@@ -79,16 +77,13 @@ void try_spaces(Log& log, const LogVerdict& verdict, const tools::CheckHistoryOp
     const std::vector<std::size_t>& core = verdict.core.empty() ? other->core : verdict.core;
     const TrimmedCell& cell =
         core.empty() ? cells.front() : cell_nearest_to(log.operations[core.front()], cells);
-    const Place place = log.place_of(cell.with_spaces.line);
     const std::string_view why = log.store->keep(fmt::format(
         "has {}, whose spaces may belong to the key or the value", short_text(cell.with_spaces)));
-    log.omissions.note(
-        {Ignored::Kind::assumption, "spaces", Doubt::of_any_verdict, why, "", "--exact"},
-        place.file, place.line);
+    log.ignore({Ignored::Kind::assumption, "spaces", Doubt::of_any_verdict, why, "", "--exact"},
+               cell.with_spaces.line);
 }
 
-void try_missing_key(Log& log, const LogVerdict& verdict,
-                     const tools::CheckHistoryOptions& options) {
+void try_missing_key(Log& log, const LogVerdict& verdict, const HistoryOptions& options) {
     const auto read = std::ranges::find_if(verdict.core, [&](std::size_t i) {
         return is_read_operation(log.operations[i].f) &&
                may_stand_for_nil(log.operations[i].result);
@@ -100,25 +95,17 @@ void try_missing_key(Log& log, const LogVerdict& verdict,
         if (is_read_operation(operation.f) && is_same_value(operation.result, text))
             operation.result = Datum();
     if (!other_verdict(other, verdict, options)) return;
-    const Place place = log.place_of(text.line);
-    log.omissions.note(
+    log.ignore(
         {Ignored::Kind::assumption, "miss", Doubt::of_violation,
          log.store->keep(fmt::format("has {}, which may stand for a missing key", to_text(text))),
          "", log.store->keep("--field miss=" + (is_blank(text) ? to_text(text) : text_of(text)))},
-        place.file, place.line);
-}
-
-// Returns true if the option leaves every answer in the history, and on its key. `group` and
-// --exact split keys, and `outcome`, `fail`, and `info` drop answers.
-bool keeps_evidence(std::string_view option) {
-    return has_any(option,
-                   {" client=", " time=", " unit=", " result=", " swapped=", " miss=", " ok="});
+        text.line);
 }
 
 }  // namespace
 
 std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& verdict,
-                                        const tools::CheckHistoryOptions& options) {
+                                        const HistoryOptions& options) {
     Result<LogVerdict> other =
         judge_log(reading, options.model, options.budget, TimelineOf::violations);
     if (!other) return LogVerdict{};
@@ -128,44 +115,16 @@ std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& ve
 }
 
 void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
-                        const tools::CheckHistoryOptions& options) {
+                        const HistoryOptions& options) {
     if (exact && other_verdict(*exact, verdict, options)) log.omissions = exact->omissions;
     if (log.with_spaces) try_spaces(log, verdict, options);
     if (!options.is_exact) try_missing_key(log, verdict, options);
-}
-
-std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts, Judgement as_read,
-                                            const tools::CheckHistoryOptions& options) {
-    std::vector<std::string> commands;
-    std::ptrdiff_t safe_count = 0;  // of the first commands, which keep all evidence
-    std::string ignoring_all = options.command;
-    for (const Omission& doubt : doubts) {
-        for (const std::string_view line : lines_of(doubt.readings)) {
-            const std::size_t space = std::min(line.find(' '), line.size());
-            std::string value(line.substr(std::min(space + 1, line.size())));
-            if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
-                value.replace(name + 1, std::strlen("NAME"), doubt.name);
-            const std::string command =
-                fmt::format("{} {}{}", options.command, line.substr(0, space),
-                            value.empty() ? "" : " " + shell_word(value));
-            if (std::ranges::contains(commands, command)) continue;
-            commands.insert(keeps_evidence(line) ? commands.begin() + safe_count++ : commands.end(),
-                            command);
-        }
-        ignoring_all += " --ignore " + shell_word(doubt.name);
-    }
-    const bool fails = as_read == Judgement::not_linearizable;
-    if (!doubts.empty())
-        commands.insert(fails ? commands.begin() + safe_count : commands.end(), ignoring_all);
-    return commands;
 }
 
 // Groups values by what they may mean, and rewrites those whose group has several spellings.
 //
 // A client writes 4 and reads "4". Either the store has changed the type, which Knossos calls a
 // violation, or the logger has. Nothing in the file says which.
-
-using namespace linearizability;
 
 namespace {
 
@@ -273,7 +232,7 @@ bool may_have_spellings(Log& log) {
 // first spelling. Only the user knows whether they are equal. So this also returns a copy in which
 // they differ, and the caller reports a doubt if the two get different verdicts. With --exact,
 // `log` itself becomes that copy. Returns nullopt if there is nothing to compare.
-std::optional<Log> unify_value_spellings(Log& log, const tools::CheckHistoryOptions& options) {
+std::optional<Log> unify_value_spellings(Log& log, const HistoryOptions& options) {
     if (!may_have_spellings(log)) return std::nullopt;
     // These are by meaning, such as "value 7".
     std::map<std::string, Datum> first_spellings;
@@ -314,13 +273,11 @@ std::optional<Log> unify_value_spellings(Log& log, const tools::CheckHistoryOpti
     });
     // Only the copy gets this doubt. try_other_readings() moves it to `log` if the verdicts differ.
     const auto& [meaning, example] = *second_spellings.begin();
-    const Place place = log.place_of(example.line);
     const std::string_view why = log.store->keep(
         fmt::format("decides the verdict, because {} and {} may be different",
                     spelling_of(first_spellings.at(meaning)), spelling_of(example)));
-    exact.omissions.note(
-        {Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
-        place.file, place.line);
+    exact.ignore({Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
+                 example.line);
     return exact;
 }
 

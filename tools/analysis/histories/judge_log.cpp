@@ -231,8 +231,6 @@ Result<LogVerdict> judge_log(const Log& log, const std::string& model,
 
 // Recognizes Jepsen's and Maelstrom's workloads by their operations and by what their reads return.
 
-using namespace linearizability;
-
 namespace {
 
 // A kind of history that we have no model for, and the tool that can check it.

@@ -66,7 +66,7 @@ using RolesOfReplies = std::map<SortOfReply, ReplyRole>;
 
 class ReplyJudge {
   public:
-    ReplyJudge(const Log& log, const tools::CheckHistoryOptions& options, History history,
+    ReplyJudge(const Log& log, const HistoryOptions& options, History history,
                const LogVerdict& without_replies)
         : log_(log),
           ignore_(options.ignore),
@@ -187,35 +187,26 @@ class ReplyJudge {
     std::vector<std::size_t> first_order_;  // indices of `in_log_`
 };
 
-Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
-    const Place place = log.place_of(reply.value.line);
+DoubtfulLine doubt_about_reply(const Log& log, const StatedValue& reply, std::string_view why) {
     std::string readings = as_flag(reply.value) ? "--field found=NAME\n" : "";
     readings += "--field before=NAME\n--field after=NAME";
     if (reply.value.is_word())
         readings += fmt::format("\n--field fail={0}\n--field info={0}", text_of(reply.value));
-    return {.kind = Ignored::Kind::field,
-            .name = std::string(reply.field),
-            .doubt = Doubt::of_any_verdict,
-            .why = "may say what a write has found or left, but fits no order of the operations",
-            .count = 1,
-            .file = place.file,
-            .line = place.line,
-            .readings = log.store->keep(readings)};
+    return {{Ignored::Kind::field, reply.field, Doubt::of_any_verdict, why, "",
+             log.store->keep(readings)},
+            reply.value.line};
 }
 
-Omission doubt_about_blanks(const Log& log, const StatedValue& reply) {
-    Omission doubt = doubt_about_reply(log, reply);
-    doubt.kind = Ignored::Kind::assumption;
-    doubt.name = "blanks";
-    doubt.why = log.store->keep(fmt::format(
+DoubtfulLine doubt_about_blanks(const Log& log, const StatedValue& reply) {
+    const std::string_view why = log.store->keep(fmt::format(
         "has a blank '{}', as all such operations do, which may mean that the key was missing",
         reply.field));
-    doubt.readings = "--exact";
-    return doubt;
+    return {{Ignored::Kind::assumption, "blanks", Doubt::of_any_verdict, why, "", "--exact"},
+            reply.value.line};
 }
 
 // A result such as "ErrWrongLeader", which nobody has written, may say that the write has failed.
-std::vector<Omission> doubts_about_outcomes(const Log& log) {
+std::vector<DoubtfulLine> doubts_about_outcomes(const Log& log) {
     std::set<std::string> written;
     for (const Logged& operation : log.operations) {
         written.insert(text_of(operation.argument));
@@ -225,17 +216,15 @@ std::vector<Omission> doubts_about_outcomes(const Log& log) {
         if (reply.role != ReplyRole::unclear || !reply.value.is_word() || is_blank(reply.value) ||
             written.contains(text_of(reply.value)))
             continue;
-        Omission doubt = doubt_about_reply(log, reply);
-        doubt.why = "may say that the write has failed";
-        return {doubt};
+        return {doubt_about_reply(log, reply, "may say that the write has failed")};
     }
     return {};
 }
 
 }  // namespace
 
-std::vector<Omission> judge_replies(const Log& log, const tools::CheckHistoryOptions& options,
-                                    LogVerdict& verdict) {
+std::vector<DoubtfulLine> judge_replies(const Log& log, const HistoryOptions& options,
+                                        LogVerdict& verdict) {
     const std::optional<StoreModel> model = store_model_named(verdict.model);
     if (log.replies_to_writes.empty() || !model) return {};
     if (verdict.judgement != Judgement::ok) return doubts_about_outcomes(log);
@@ -257,7 +246,7 @@ std::vector<Omission> judge_replies(const Log& log, const tools::CheckHistoryOpt
         draw_core(log, verdict);
         return {};
     }
-    std::vector<Omission> doubts;
+    std::vector<DoubtfulLine> doubts;
     for (const auto& [sort, example] : blanks) {
         if (example.role == ReplyRole::unclear) continue;
         RolesOfReplies as_written = roles;
@@ -272,8 +261,10 @@ std::vector<Omission> judge_replies(const Log& log, const tools::CheckHistoryOpt
         };
         if (fits(ReplyRole::before) || fits(ReplyRole::after) || fits(ReplyRole::found)) continue;
         roles.erase(sort);
-        if (doubts.empty() || doubts.back().name != example.field)
-            doubts.push_back(doubt_about_reply(log, example));
+        if (doubts.empty() || doubts.back().doubt.name != example.field)
+            doubts.push_back(doubt_about_reply(
+                log, example,
+                "may say what a write has found or left, but fits no order of the operations"));
     }
     return doubts;
 }

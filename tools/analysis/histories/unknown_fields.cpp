@@ -193,7 +193,7 @@ struct PossibleMeaning {
 // the operations of each value apart.
 std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, const Log& log,
                                                   const LogVerdict& verdict,
-                                                  const tools::CheckHistoryOptions& options) {
+                                                  const HistoryOptions& options) {
     using linearizability::Judgement;
     const bool fails = verdict.judgement == Judgement::not_linearizable;
     const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
@@ -247,7 +247,7 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
 }  // namespace
 
 std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
-                                      const tools::CheckHistoryOptions& options) {
+                                      const HistoryOptions& options) {
     std::vector<Omission> doubts;
     for (const UnknownField& field : log.unknown_fields)
         for (Omission omission : log.omissions.all()) {

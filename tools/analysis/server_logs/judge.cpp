@@ -503,11 +503,24 @@ raft::EvidenceSet missing_evidence(const importers::ServerLogs& logs) {
     return missing;
 }
 
+// A violation stands although lines were ignored, because the checks assume nothing about those.
+// Only a sign of a false alarm, such as several runs in one file, makes it undecided.
+scenarios::Verdict verdict_on_logs(const ServerLogVerdict& judged,
+                                   const importers::ServerLogs& logs) {
+    if (!judged.findings.is_empty())
+        return logs.false_alarm_risks.empty() ? scenarios::Verdict::safety
+                                              : scenarios::Verdict::undecided;
+    if (!logs.doubts.empty()) return scenarios::Verdict::undecided;
+    return judged.is_vacuous() ? scenarios::Verdict::vacuous : scenarios::Verdict::passed;
+}
+
 // Returns why a check that compared nothing could not be done.
-std::string reason_for(Check check, raft::EvidenceSet missing) {
-    if (!std::ranges::contains(possible, check)) return std::string(beyond_server_logs);
+NotChecked why_not_checked(Check check, raft::EvidenceSet missing) {
+    if (!std::ranges::contains(possible, check))
+        return {check, "server logs don't show enough", true};
     const raft::EvidenceSet lacked = raft::lacked_by(check, missing);
-    return lacked.is_empty() ? "there was nothing to compare" : raft::reason_for({check, lacked});
+    return {check,
+            lacked.is_empty() ? "there was nothing to compare" : raft::reason_for({check, lacked})};
 }
 
 }  // namespace
@@ -526,17 +539,20 @@ ServerLogVerdict judge_server_logs(const importers::ServerLogs& logs, raft::Grav
     }
     for (auto& [id, server] : servers) server.end_leadership();
     for (Agreement& group : groups) group.finish();
-    ServerLogVerdict& verdict = builder.verdict();
+    ServerLogVerdict& judged = builder.verdict();
     const auto logged = std::ranges::count_if(
         logs.servers, [](const importers::LoggedServer& each) { return each.file.has_value(); });
-    if (logged < 2) verdict.comparisons[std::to_underlying(Check::election_safety)] = 0;
+    if (logged < 2) judged.comparisons[std::to_underlying(Check::election_safety)] = 0;
     const raft::EvidenceSet missing = missing_evidence(logs);
     for (std::size_t i = 0; i < raft::check_count; ++i) {
         const auto check = static_cast<Check>(i);
-        if (verdict.comparisons[i] == 0)
-            verdict.not_checked.push_back({check, reason_for(check, missing)});
+        if (judged.comparisons[i] == 0)
+            judged.not_checked.push_back(why_not_checked(check, missing));
     }
-    return std::move(verdict);
+    judged.doubts = logs.doubts;
+    if (!judged.findings.is_empty()) judged.doubts.append_range(logs.false_alarm_risks);
+    judged.verdict = verdict_on_logs(judged, logs);
+    return std::move(judged);
 }
 
 bool ServerLogVerdict::is_vacuous() const {

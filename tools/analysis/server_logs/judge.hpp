@@ -4,10 +4,10 @@
 #include <array>
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::analysis {
@@ -16,16 +16,16 @@ namespace whitewater::analysis {
 struct NotChecked {
     raft::Check check{};
     std::string reason;
+    bool is_beyond_logs = false;  // true if no server log could allow it
 };
-
-// The reason why a check can't be done with any server log.
-inline constexpr std::string_view beyond_server_logs = "server logs don't show enough";
 
 struct ServerLogVerdict {
     raft::Findings findings;
     // How often each check compared two things that could have differed.
     std::array<std::uint64_t, raft::check_count> comparisons{};
-    std::vector<NotChecked> not_checked;  // in the order of raft::Check
+    std::vector<NotChecked> not_checked;           // in the order of raft::Check
+    std::vector<importers::IgnoredInLogs> doubts;  // what could make the verdict wrong
+    scenarios::Verdict verdict{};
 
     // Returns true if the logs let no property be checked.
     bool is_vacuous() const;

@@ -84,12 +84,6 @@ void LogBuilder::begin_file(const NamedText& file) {
     last_index_ = -1;
 }
 
-void LogBuilder::ignore(const Ignored& ignored, int line) {
-    if (log_.parts.empty()) return log_.omissions.note(ignored, log_.file, line);
-    const Place place = log_.place_of(line);
-    log_.omissions.note(ignored, place.file, place.line);
-}
-
 Result<void> LogBuilder::cut_off(const Diagnostic& error) {
     // The other files may go on, and show what the lost events did. So may earlier lines, if
     // an operation is written only when it ends.

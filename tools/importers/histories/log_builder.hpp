@@ -128,7 +128,7 @@ class LogBuilder {
     std::optional<std::uint32_t> number_of_process(const Datum& process);
     bool has_process_named(std::string_view name) const { return processes_.contains(name); }
 
-    void ignore(const Ignored& ignored, int line);
+    void ignore(const Ignored& ignored, int line) { log_.ignore(ignored, line); }
 
     // Leaves out the event with this error, because the file ends within it. Never fails.
     Result<void> cut_off(const Diagnostic& error);

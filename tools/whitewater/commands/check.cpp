@@ -12,9 +12,9 @@
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
+#include "tools/analysis/inputs.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
-#include "tools/whitewater/check/inputs.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/options/command_options.hpp"
@@ -61,14 +61,15 @@ po::options_description check_options() {
 
 // Reads the options for checking a history. Stops at the first mistake.
 Result<void> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
-    options.model = text_of(parsed, "model");
-    options.is_exact = parsed.has("exact");
+    options.judging.model = text_of(parsed, "model");
+    options.judging.is_exact = parsed.has("exact");
     options.json = parsed.has("json");
     // An empty --init is a value, too, and differs from none.
-    if (parsed.has("init")) options.initial = text_of(parsed, "init");
+    if (parsed.has("init")) options.judging.initial = text_of(parsed, "init");
     if (parsed.has("ignore"))
-        options.ignore = parsed.options["ignore"].as<std::vector<std::string>>();
+        options.judging.ignore = parsed.options["ignore"].as<std::vector<std::string>>();
     options.html_file = text_of(parsed, "html");
+    if (!options.html_file.empty()) options.judging.timeline_of = analysis::TimelineOf::everything;
     options.order_file = text_of(parsed, "order");
     if (parsed.has("format")) {
         options.format = linearizability::format_named(text_of(parsed, "format"));
@@ -83,7 +84,7 @@ Result<void> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
         const auto budget = scenarios::read_duration(text_of(parsed, "budget"));
         if (!budget.value || budget.value->us < 0)
             return about("--budget", "give a time, such as 10s or 500ms");
-        options.budget = std::chrono::milliseconds(budget.value->us / 1'000);
+        options.judging.budget = std::chrono::milliseconds(budget.value->us / 1'000);
     }
     return {};
 }
@@ -119,7 +120,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 
 // Returns an error if --html or --order is given with several inputs, or names a file that must not
 // be replaced.
-std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& inputs) {
+std::optional<Diagnostic> output_error(const Parsed& parsed, const analysis::Inputs& inputs) {
     const std::vector<host::OutputFile> outputs = outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && inputs.recordings.size() + (inputs.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
@@ -127,19 +128,19 @@ std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& input
     return clashes.empty() ? std::nullopt : std::optional(clashes.front());
 }
 
-bool has_history(const TraceOrHistory& file) {
+bool has_history(const analysis::TraceOrHistory& file) {
     return std::holds_alternative<linearizability::Log>(file.contents);
 }
 
-bool has_operations(const TraceOrHistory& file) {
+bool has_operations(const analysis::TraceOrHistory& file) {
     const auto* log = std::get_if<linearizability::Log>(&file.contents);
     return log != nullptr && !log->operations.empty();
 }
 
 // Returns an error if an option for histories is given for something else.
-std::optional<Diagnostic> history_option_error(const Inputs& inputs,
+std::optional<Diagnostic> history_option_error(const analysis::Inputs& inputs,
                                                const CheckHistoryOptions& options) {
-    if (options.html_file.empty() && options.order_file.empty() && !options.initial)
+    if (options.html_file.empty() && options.order_file.empty() && !options.judging.initial)
         return std::nullopt;
     const bool is_log = inputs.recordings.empty();
     if (!is_log && has_history(inputs.recordings.front())) return std::nullopt;
@@ -185,11 +186,12 @@ int check_command(const std::vector<std::string>& words) {
     if (!renamings) return report_errors(renamings.errors());
     for (const auto& [ours, theirs] : *renamings)
         if (linearizability::is_known_operation(ours) &&
-            std::ranges::contains(options.ignore, theirs))
+            std::ranges::contains(options.judging.ignore, theirs))
             return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
-    Inputs inputs = read_inputs(parsed.files, options.format,
-                                is_together ? HistoryGrouping::together : HistoryGrouping::apart,
-                                {options.ignore, *renamings});
+    analysis::Inputs inputs = analysis::read_inputs(
+        parsed.files, options.format,
+        is_together ? analysis::HistoryGrouping::together : analysis::HistoryGrouping::apart,
+        {options.judging.ignore, *renamings});
     if (!inputs.errors.empty()) return report_errors(inputs.errors);
     if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
     if (const auto problem = history_option_error(inputs, options))
@@ -201,9 +203,13 @@ int check_command(const std::vector<std::string>& words) {
             inputs.skipped.front());
     const auto histories = std::ranges::count_if(inputs.recordings, has_operations);
     options.is_one_of_several = histories > 1;
-    options.fails_together = inputs.joined && !history_passes(*inputs.joined, options);
+    if (inputs.joined) {
+        const auto together = analysis::judge_history(*inputs.joined, options.judging);
+        options.judging.fails_together =
+            !together || together->verdict() != scenarios::Verdict::passed;
+    }
     scenarios::WorstFinding worst;
-    for (TraceOrHistory& input : inputs.recordings) {
+    for (analysis::TraceOrHistory& input : inputs.recordings) {
         if (host::is_interrupted()) {  // by a closed pipe
             worst.note(scenarios::Verdict::interrupted);
             break;

@@ -8,6 +8,7 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/wrap.hpp"
+#include "tools/whitewater/traces/diff/comparison_text.hpp"
 #include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
@@ -20,7 +21,7 @@ constexpr int differ_code = 1;
 
 int diff_command(const Words& words) {
     po::options_description descriptions("options");
-    add_limit_option(descriptions, analysis::DiffOptions().most,
+    add_limit_option(descriptions, DiffOptions().most,
                      "print at most this many differences per list");
     add_width_option(descriptions);
     descriptions.add_options()("quiet,q",
@@ -41,7 +42,7 @@ int diff_command(const Words& words) {
                   help.usage);
         return exit_code(scenarios::Verdict::usage);
     }
-    analysis::DiffOptions options;
+    DiffOptions options;
     std::vector<Diagnostic> errors;
     options.most = limit_of(parsed, errors);
     options.width = count_of(parsed, "width", errors).value_or(0);
@@ -57,7 +58,7 @@ int diff_command(const Words& words) {
     if (options.width == 0) options.wrap = terminal_width();
     options.name_a = parsed.files[0];
     options.name_b = parsed.files[1];
-    print_lines(analysis::format_comparison(*a, *b, comparison, options));
+    print_lines(format_comparison(*a, *b, comparison, options));
     return code;
 }
 

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "tools/whitewater/check/histories/history.hpp"
+#include "tools/analysis/inputs.hpp"
 
 namespace whitewater::tools::judge_log_test {
 namespace {
@@ -262,11 +262,11 @@ TEST(JudgeLog, SaysWhichOperationsItCouldCheck) {
 }
 
 TEST(JudgeLog, DistinguishesHistoriesFromTraces) {
-    EXPECT_TRUE(is_history("{\"t\":1,\"p\":0,\"e\":\"invoke\"}"));
-    EXPECT_TRUE(is_history("INFO  jepsen.util - 0 :invoke :read nil"));
-    EXPECT_FALSE(is_history("{\"format\":\"whitewater-trace\",\"version\":2}"));
-    EXPECT_FALSE(is_history("WWTRACE\x01\x02"));
-    EXPECT_FALSE(is_history(""));
+    EXPECT_TRUE(analysis::is_history("{\"t\":1,\"p\":0,\"e\":\"invoke\"}"));
+    EXPECT_TRUE(analysis::is_history("INFO  jepsen.util - 0 :invoke :read nil"));
+    EXPECT_FALSE(analysis::is_history("{\"format\":\"whitewater-trace\",\"version\":2}"));
+    EXPECT_FALSE(analysis::is_history("WWTRACE\x01\x02"));
+    EXPECT_FALSE(analysis::is_history(""));
 }
 
 }  // namespace

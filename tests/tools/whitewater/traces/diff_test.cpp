@@ -12,6 +12,7 @@
 #include "tests/support/transcript.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/whitewater/traces/diff/comparison_text.hpp"
 
 namespace whitewater::tools::diff_test {
 namespace {
@@ -99,12 +100,12 @@ TEST(Diff, PrintsTheLostMessageFieldByField) {
     Trace calm = trace_of_run(calm_run(), 3);
     lossy.fingerprint = 0xA;  // the real ones change with every rewording of an event
     calm.fingerprint = 0xB;
-    analysis::DiffOptions options;
+    DiffOptions options;
     options.name_a = "lossy.trace";
     options.name_b = "calm.trace";
     whitewater::testing::expect_transcript(
         "tests/tools/whitewater/testdata/diff.txt",
-        analysis::format_comparison(lossy, calm, analysis::compare(lossy, calm), options));
+        format_comparison(lossy, calm, analysis::compare(lossy, calm), options));
 }
 
 TEST(Diff, ReportsOnlyTheNodesThatALossReached) {
@@ -247,7 +248,7 @@ TEST(Diff, FindsTheFirstEffectOfAMutation) {
     EXPECT_EQ(early.kind, static_cast<Kind>(TraceKind::vote_received));
     EXPECT_EQ(broken.records[early.cause - 1].kind, Kind::timer_fired);
     EXPECT_EQ(sound.records[late.cause - 1].kind, Kind::sync_done);
-    const std::string output = analysis::format_comparison(broken, sound, comparison, {});
+    const std::string output = format_comparison(broken, sound, comparison, {});
     EXPECT_TRUE(output.contains("only in A: VIOLATION election_safety"))
         << "that it comes late must not hide it";
 }
@@ -264,7 +265,7 @@ TEST(Diff, ReportsScenariosThatDifferWithoutAnyEffect) {
     const analysis::Comparison comparison = analysis::compare(one, other);
     EXPECT_TRUE(comparison.roots.empty());
     EXPECT_EQ(following(comparison, analysis::from_scenario), 2U);
-    EXPECT_TRUE(analysis::format_comparison(one, other, comparison, {})
+    EXPECT_TRUE(format_comparison(one, other, comparison, {})
                     .contains("apart from that, the runs are the same"));
 }
 
@@ -278,7 +279,7 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     const Trace b = trace_of_run(other, 1);
     const analysis::Comparison comparison = analysis::compare(a, b);
     EXPECT_EQ(root(comparison).kind, How::changed);
-    const std::string text = analysis::format_comparison(a, b, comparison, {});
+    const std::string text = format_comparison(a, b, comparison, {});
     EXPECT_TRUE(text.contains("c1 asks for something different: put x 2 in A, put x 3 in B"))
         << text;
     for (const char* side : {"A", "B"})
@@ -288,7 +289,7 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     std::string longer = one;
     longer.replace(longer.find("c1 get"), 6, "c1 get y -> none\nc1 get");
     const Trace c = trace_of_run(longer, 1);
-    const std::string more = analysis::format_comparison(a, c, analysis::compare(a, c), {});
+    const std::string more = format_comparison(a, c, analysis::compare(a, c), {});
     EXPECT_TRUE(more.contains("only in B: c1 asks: get y")) << more;
     EXPECT_FALSE(more.contains("asks for something different")) << more;
 }
@@ -312,7 +313,7 @@ Trace heartbeats(const std::vector<int>& counts) {
 TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
     const Trace a = heartbeats({0, 1});
     const Trace b = heartbeats({1, 1});
-    const std::string text = analysis::format_comparison(a, b, analysis::compare(a, b), {});
+    const std::string text = format_comparison(a, b, analysis::compare(a, b), {});
     EXPECT_TRUE(text.contains("at 0.001000s: n1 answers the same input differently")) << text;
     EXPECT_TRUE(text.contains("* only B   n1 -> n2 append_entries")) << text;
     EXPECT_FALSE(text.contains("in words")) << text;
@@ -320,7 +321,7 @@ TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
 
 TEST(Diff, NeverPrintsTwoEqualColumns) {
     const Trace a = heartbeats({1});
-    const std::vector<std::string> rows = analysis::field_table({a}, {a}, {How::changed, 2, 2});
+    const std::vector<std::string> rows = field_table({a}, {a}, {How::changed, 2, 2});
     ASSERT_EQ(rows.size(), 1U);
     EXPECT_TRUE(rows[0].contains("--to jsonl"));
 }
@@ -330,7 +331,7 @@ TEST(Diff, AcceptsEmptyTraces) {
     const Trace trace = exchanges({{1, 1}});
     const analysis::Comparison comparison = analysis::compare(Trace{}, trace);
     EXPECT_EQ(comparison.differences.size(), trace.records.size());
-    EXPECT_TRUE(analysis::format_comparison(Trace{}, trace, comparison, {}).contains("not in A"));
+    EXPECT_TRUE(format_comparison(Trace{}, trace, comparison, {}).contains("not in A"));
 }
 
 TEST(Diff, ExitsWithOneIfTheRunsDiffer) {

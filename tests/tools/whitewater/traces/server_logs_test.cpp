@@ -224,7 +224,7 @@ TEST(ServerLogs, ThatLackEventsLeaveChecksOut) {
     EXPECT_EQ(reason(Check::vote_once_per_term), "votes are unknown");
     EXPECT_EQ(reason(Check::log_matching), "logs are unknown");
     EXPECT_EQ(reason(Check::monotonic_term), "there was nothing to compare");
-    EXPECT_EQ(reason(Check::linearizability), analysis::beyond_server_logs);
+    EXPECT_EQ(reason(Check::linearizability), "server logs don't show enough");
 }
 
 }  // namespace

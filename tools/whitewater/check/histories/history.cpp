@@ -19,15 +19,15 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/text.hpp"
-#include "tools/analysis/histories/doubts.hpp"
-#include "tools/analysis/histories/judge_log.hpp"
-#include "tools/importers/histories/formats.hpp"
+#include "tools/whitewater/check/histories/reading_report.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/wrap.hpp"
 
 namespace whitewater::tools {
 
+using analysis::HistoryResult;
+using analysis::LogVerdict;
 using linearizability::Log;
 
 namespace {
@@ -86,10 +86,6 @@ std::size_t columns() {
     return std::clamp(width, narrowest, widest) - 2;
 }
 
-bool has_ending(const Log& log, linearizability::Ending ending) {
-    return std::ranges::contains(log.operations, ending, &linearizability::Logged::ending);
-}
-
 // Names each operation by its line, and says what it is, because a line may have several.
 std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& indices) {
     std::string lines;
@@ -103,45 +99,12 @@ std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& 
     return lines;
 }
 
-// The verdict on a history, and the ignored fields or lines that could make it wrong.
-struct HistoryResult {
-    const Log& log;
-    analysis::LogVerdict judged;
-    std::vector<linearizability::Omission> doubts;
-    analysis::TimeDefects times;
-    std::vector<std::string> commands{};     // each settles one of the doubts
-    std::vector<std::string> assumptions{};  // sentences about what the user has declared
-
-    // Returns the verdict on what was read, even if ignored input could make it wrong.
-    scenarios::Verdict as_read() const {
-        if (judged.judgement == linearizability::Judgement::not_linearizable)
-            return scenarios::Verdict::not_linearizable;
-        if (!has_ending(log, linearizability::Ending::ok)) return scenarios::Verdict::vacuous;
-        if (!times.why_orderless.empty()) return scenarios::Verdict::vacuous;
-        return judged.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
-                                                                  : scenarios::Verdict::undecided;
-    }
-    scenarios::Verdict verdict() const {
-        return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
-    }
-
-    // Returns the sentences about the times, and the assumptions. A violation stands even if the
-    // times give no order.
-    std::vector<std::string> notes() const {
-        std::vector<std::string> sentences = times.notes;
-        if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
-            sentences.insert(sentences.begin(), times.why_orderless);
-        sentences.append_range(assumptions);
-        return sentences;
-    }
-};
-
 const char* name_for_history(scenarios::Verdict verdict) {
     return verdict == scenarios::Verdict::passed ? "linearizable" : name_of(verdict);
 }
 
 // Returns why the search has ended without a verdict, and what the user can do.
-std::string undecided_text(const analysis::LogVerdict& verdict) {
+std::string undecided_text(const LogVerdict& verdict) {
     if (verdict.is_out_of_time)
         return fmt::format("after {} steps; try a larger --budget, or {}", verdict.steps,
                            verdict.advice);
@@ -150,21 +113,20 @@ std::string undecided_text(const analysis::LogVerdict& verdict) {
 
 // Prints the verdict on a history in one line. Below it come the format in which the file was read,
 // and any ignored input or odd times that could make the verdict wrong.
-void print_headline(const HistoryResult& result) {
+void print_headline(const HistoryResult& result, const std::vector<std::string>& commands) {
     const Log& log = result.log;
-    const analysis::LogVerdict& verdict = result.judged;
-    if (log.operations.empty() && result.assumptions.empty())
+    const LogVerdict& verdict = result.judged;
+    if (log.operations.empty() && result.notes.empty())
         return print_out("nothing to check  {}  no operations, because the file is empty\n",
                          log.file);
     const std::string subject = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     if (!result.doubts.empty())
         print_out("undecided         {}  {} as read, but something was {}\n", subject,
-                  name_for_history(result.as_read()),
+                  name_for_history(result.as_read),
                   result.doubts[0].kind == linearizability::Ignored::Kind::assumption ? "assumed"
                                                                                       : "ignored");
-    else if (!has_ending(log, linearizability::Ending::ok) &&
-             result.verdict() == scenarios::Verdict::vacuous)
+    else if (!analysis::has_success(log) && result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);
     else if (result.verdict() == scenarios::Verdict::vacuous)
         // The times give the operations no order. The first of the notes below says why.
@@ -176,24 +138,24 @@ void print_headline(const HistoryResult& result) {
             "{:<18}{}  ({})\n",
             result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
             subject, verdict.path);
-    print_out("  {}\n", analysis::format_and_ignored_text(log));
+    print_out("  {}\n", format_and_ignored_text(log));
     // `parts` is empty unless several files were read as one history.
     if (!log.parts.empty() && !log.has_times)
         print_out(
             "  The events have no times, so each file follows the one before, and lines are "
             "counted through.\n");
     for (const linearizability::Omission& doubt : result.doubts)
-        print_out("  {}\n", analysis::doubt_text(log, doubt));
-    if (!result.commands.empty())
-        print_out("  To settle that, run{}:\n", result.commands.size() > 1 ? " one of these" : "");
-    for (const std::string& command : result.commands) print_out("    {}\n", command);
-    for (const std::string& note : result.notes())
+        print_out("  {}\n", doubt_text(log, doubt));
+    if (!commands.empty())
+        print_out("  To settle that, run{}:\n", commands.size() > 1 ? " one of these" : "");
+    for (const std::string& command : commands) print_out("    {}\n", command);
+    for (const std::string& note : result.notes)
         print_lines(fmt::format("  {}\n", wrapped(printable(note), columns(), 2)));
 }
 
 // Prints lines such as "c1 is process worker-7" for the clients in the violation, if the file has
 // other names for them.
-void print_process_names(const Log& log, const analysis::LogVerdict& verdict) {
+void print_process_names(const Log& log, const LogVerdict& verdict) {
     std::set<std::uint32_t> named;
     for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i) {
         const auto name = log.process_names.find(log.operations[verdict.core[i]].process);
@@ -206,7 +168,7 @@ void print_process_names(const Log& log, const analysis::LogVerdict& verdict) {
 
 // Prints why the history isn't linearizable: one sentence, a timeline of the conflicting
 // operations, the orders that they would need, and any assumption or hint.
-void print_violation(const Log& log, const analysis::LogVerdict& verdict) {
+void print_violation(const Log& log, const LogVerdict& verdict) {
     print_lines(
         fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
     print_lines(to_text(verdict.timeline));
@@ -229,23 +191,24 @@ void print_violation(const Log& log, const analysis::LogVerdict& verdict) {
 // Prints the result as one line of JSON, for --json. For a violation, "core" lists the conflicting
 // operations with their places in the file, and "settled" the earlier answers that the conflict
 // needs.
-void print_json(const HistoryResult& result, const CheckHistoryOptions& options) {
+void print_json(const HistoryResult& result, const std::vector<std::string>& commands,
+                const CheckHistoryOptions& options) {
     const Log& log = result.log;
-    const analysis::LogVerdict& verdict = result.judged;
+    const LogVerdict& verdict = result.judged;
     nlohmann::ordered_json line;
     line["file"] = log.file;
     line["format"] = log.format_name();
     line["model"] = verdict.model;
     line["operations"] = log.operations.size();
     line["verdict"] = name_for_history(result.verdict());
-    if (!result.doubts.empty()) line["verdict_as_read"] = name_for_history(result.as_read());
+    if (!result.doubts.empty()) line["verdict_as_read"] = name_for_history(result.as_read);
     line["path"] = verdict.path;
     line["steps"] = verdict.steps;
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
     line["judged_apart"] = options.is_one_of_several;
-    line["ignored"] = analysis::ignored_json(log, result.doubts);
-    if (!result.commands.empty()) line["commands"] = result.commands;
-    if (!result.notes().empty()) line["notes"] = result.notes();
+    line["ignored"] = ignored_json(log, result.doubts);
+    if (!commands.empty()) line["commands"] = commands;
+    if (!result.notes.empty()) line["notes"] = result.notes;
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         line["sentence"] = verdict.timeline.sentence;
         line["core_is_minimal"] = verdict.is_core_minimal;
@@ -305,7 +268,7 @@ std::string page_of(const HistoryResult& result) {
     use_process_names(log, timeline);
     HistoryFacts facts{fmt::format("Verdict: {}", name_for_history(result.verdict())), {}};
     for (const linearizability::Omission& doubt : result.doubts)
-        facts.verdict += fmt::format(". {}", analysis::doubt_text(log, doubt));
+        facts.verdict += fmt::format(". {}", doubt_text(log, doubt));
     for (const bool is_of_conflict : {true, false})
         for (std::size_t i = 0; i < timeline.bars.size(); ++i) {
             const linearizability::Bar& bar = timeline.bars[i];
@@ -321,7 +284,7 @@ std::string page_of(const HistoryResult& result) {
 
 // Writes the linearization. If there is none, deletes the file, which may hold the linearization of
 // an earlier check.
-void write_order(const std::string& file, const Log& log, const analysis::LogVerdict& verdict) {
+void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
     namespace fs = std::filesystem;
     if (verdict.judgement == linearizability::Judgement::ok) {
         write_output(file, lines_of_operations(log, verdict.order));
@@ -337,91 +300,19 @@ void write_order(const std::string& file, const Log& log, const analysis::LogVer
               has_old_file ? "deleted" : "not written");
 }
 
-// Finds the input that could make the verdict in `result` wrong. `log` is the history of `result`,
-// and `exact` is its copy in which the spellings still differ, if it has any.
-void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOptions& options,
-                HistoryResult& result) {
-    std::vector<linearizability::Omission> found =
-        analysis::judge_replies(log, options, result.judged);
-    const analysis::LogVerdict& verdict = result.judged;
-    // Looking for more may repeat the search, and could only lead to undecided again.
-    if (verdict.judgement == linearizability::Judgement::undecided) return;
-    analysis::try_other_readings(log, exact, verdict, options);
-    found.append_range(result.times.doubts);
-    for (const linearizability::Omission& doubt : found)
-        log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "", doubt.readings},
-                           doubt.file, doubt.line);
-    if (options.fails_together)
-        log.omissions.note(
-            {linearizability::Ignored::Kind::assumption, "overlap", linearizability::Doubt::of_pass,
-             "may be from the same run as the other files, and they don't pass together", "",
-             "--together"},
-            log.file, log.operations.front().call_line);
-    result.doubts = analysis::doubts_about(log, verdict.judgement, options.ignore);
-    result.doubts.append_range(analysis::doubtful_fields(log, verdict, options));
-    result.commands = analysis::commands_to_settle(result.doubts, verdict.judgement, options);
-}
-
-bool has_answers(const Log& log) {
-    return has_ending(log, linearizability::Ending::ok) ||
-           has_ending(log, linearizability::Ending::fail);
-}
-
-// Applies the options to the log, and returns its verdict and the doubts about that.
-Result<HistoryResult> judge_history(Log& log, const CheckHistoryOptions& options) {
-    if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
-    const Result<std::vector<std::string>> assumed =
-        analysis::remove_ignored_operations(log, options.ignore);
-    if (!assumed) return assumed.errors();
-    if (options.initial)
-        log.initial = analysis::initial_value(log.store->keep(*options.initial), *log.store);
-    // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
-    // value means none.
-    if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
-    // If the file has its own text for any time, an explanation quotes the times as written.
-    for (const linearizability::Logged& operation : log.operations)
-        log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
-    const std::optional<Log> exact = analysis::unify_value_spellings(log, options);
-    const analysis::TimelineOf timeline_of = options.html_file.empty()
-                                                 ? analysis::TimelineOf::violations
-                                                 : analysis::TimelineOf::everything;
-    // Without any answer there is nothing to search, and the verdict will be vacuous.
-    Result<analysis::LogVerdict> judged =
-        has_answers(log) ? analysis::judge_log(log, options.model, options.budget, timeline_of)
-                         : analysis::LogVerdict();
-    if (!judged) return judged.errors();
-    HistoryResult result{
-        log, std::move(*judged), {}, analysis::time_defects_of(log, options.ignore)};
-    result.assumptions = *assumed;
-    add_doubts(log, exact, options, result);
-    return result;
-}
-
 }  // namespace
-
-bool history_passes(Log& log, const CheckHistoryOptions& options) {
-    const Result<HistoryResult> result = judge_history(log, options);
-    return result && result->verdict() == scenarios::Verdict::passed;
-}
-
-bool is_history(std::string_view text) {
-    // The start of a trace in JSON Lines. A truncated file may hold only part of it.
-    constexpr std::string_view start_of_trace = "{\"format\":";
-    if (text.starts_with(start_of_trace) || start_of_trace.starts_with(text)) return false;
-    return linearizability::detect_format(text).has_value();
-}
 
 // Checks one history for `whitewater check`, prints the result, and writes the files that the
 // options ask for. If something that the reader ignored could change the verdict, the result is
 // undecided.
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
-    const Result<HistoryResult> judged = judge_history(log, options);
+    const Result<HistoryResult> judged = analysis::judge_history(log, options.judging);
     if (!judged) {
         report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
     const HistoryResult& result = *judged;
-    const analysis::LogVerdict& verdict = result.judged;
+    const LogVerdict& verdict = result.judged;
     // Warn only if the lines should have been in order. That can't be expected of several files, of
     // an etcd report, or of lines that each hold both a call and its end.
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
@@ -430,14 +321,15 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
             "{}: the lines are not in the order of their times, so the events were "
             "sorted\n",
             log.file);
+    const std::vector<std::string> commands = commands_to_settle(result, options.command);
     if (options.json) {
-        print_json(result, options);
+        print_json(result, commands, options);
     } else {
-        print_headline(result);
+        print_headline(result, commands);
         if (verdict.judgement == linearizability::Judgement::not_linearizable)
             print_violation(log, verdict);
     }
-    if (!options.html_file.empty() && has_answers(log))
+    if (!options.html_file.empty() && analysis::has_answers(log))
         write_output(options.html_file, page_of(result));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
     return result.verdict();

@@ -18,15 +18,6 @@ using scenarios::Verdict;
 
 namespace {
 
-// A violation stands although lines were ignored, because the checks assume nothing about those.
-// Only a sign of a false alarm, such as several runs in one file, makes it undecided.
-Verdict verdict_of(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
-    if (!judged.findings.is_empty())
-        return logs.false_alarm_risks.empty() ? Verdict::safety : Verdict::undecided;
-    if (!logs.doubts.empty()) return Verdict::undecided;
-    return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
-}
-
 // Lists the checks that better logs would allow, and counts the others.
 std::string check_coverage_text(const analysis::ServerLogVerdict& judged) {
     std::string text = fmt::format(
@@ -34,7 +25,7 @@ std::string check_coverage_text(const analysis::ServerLogVerdict& judged) {
         raft::check_count);
     std::size_t others = 0;
     for (const analysis::NotChecked& skipped : judged.not_checked) {
-        if (skipped.reason == analysis::beyond_server_logs)
+        if (skipped.is_beyond_logs)
             ++others;
         else
             text += fmt::format("{} ({}), ", name_of(skipped.check), skipped.reason);
@@ -62,13 +53,6 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
     return list;
 }
 
-std::vector<importers::IgnoredInLogs> doubts_of(const importers::ServerLogs& logs,
-                                                const analysis::ServerLogVerdict& judged) {
-    std::vector<importers::IgnoredInLogs> doubts = logs.doubts;
-    if (!judged.findings.is_empty()) doubts.append_range(logs.false_alarm_risks);
-    return doubts;
-}
-
 std::string place_of(const importers::IgnoredInLogs& ignored, const importers::ServerLogs& logs) {
     return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
 }
@@ -92,7 +76,7 @@ void print_ignored(const importers::ServerLogs& logs, const analysis::ServerLogV
               fmt::format("{}", fmt::join(parts, ", ")));
     // Ignoring confirms the verdict as read. After a violation, it must be the first option that
     // people see, because the other one, such as --field group=NAME, splits the logs.
-    for (const importers::IgnoredInLogs& doubt : doubts_of(logs, judged)) {
+    for (const importers::IgnoredInLogs& doubt : judged.doubts) {
         const std::string what = place_of(doubt, logs) + " has " + printable(doubt.what);
         const std::string name = printable(shell_word(doubt.name));
         if (judged.findings.is_empty())
@@ -118,7 +102,7 @@ nlohmann::ordered_json ignored_json(const importers::ServerLogs& logs,
     };
     add(logs.lines);
     add(logs.fields);
-    for (const importers::IgnoredInLogs& doubt : doubts_of(logs, judged)) add(doubt);
+    for (const importers::IgnoredInLogs& doubt : judged.doubts) add(doubt);
     return {{"lines", logs.lines.count},
             {"operations", 0},
             {"fields", logs.fields.count},
@@ -132,8 +116,8 @@ void print_text(const importers::ServerLogs& logs, const analysis::ServerLogVerd
     const std::string subject =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
                     counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
-    const Verdict verdict = verdict_of(logs, judged);
-    print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), subject);
+    print_out("{}  {}\n", judged.verdict == Verdict::safety ? "FAILED" : name_of(judged.verdict),
+              subject);
     for (const scenarios::Finding& finding : scenarios::findings_of(judged.findings))
         print_out("  safety: {}: {}{}\n", finding.name(), printable(finding.sentence),
                   gravity_and_event(finding));
@@ -141,7 +125,7 @@ void print_text(const importers::ServerLogs& logs, const analysis::ServerLogVerd
         return print_out("  {} empty: no operations of clients, and no events of servers\n",
                          logs.files.size() == 1 ? "the file is" : "the files are");
     print_ignored(logs, judged);
-    if (verdict == Verdict::vacuous)
+    if (judged.verdict == Verdict::vacuous)
         print_out("  pass the logs of all servers, from before an election on\n");
     print_out("  {}\n", check_coverage_text(judged));
     print_wrapped(advice_lines(advice_of(judged)));
@@ -150,7 +134,6 @@ void print_text(const importers::ServerLogs& logs, const analysis::ServerLogVerd
 // Prints the verdict on the logs of a cluster as one line of JSON, for --json.
 void print_json(const importers::ServerLogs& logs, const analysis::ServerLogVerdict& judged) {
     using Json = nlohmann::ordered_json;
-    const Verdict verdict = verdict_of(logs, judged);
     Json line;
     line["files"] = logs.files;
     line["format"] = "server_log";
@@ -159,8 +142,8 @@ void print_json(const importers::ServerLogs& logs, const analysis::ServerLogVerd
     line["styles"] = logs.styles;
     line["events"] = logs.events.size();
     line["ignored"] = ignored_json(logs, judged);
-    line["verdict"] = name_of(verdict);
-    line["exit"] = exit_code(verdict);
+    line["verdict"] = name_of(judged.verdict);
+    line["exit"] = exit_code(judged.verdict);
     line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);
     line["advice"] = json_of(advice_of(judged), logs);
     line["not_checked"] = Json::array();
@@ -184,7 +167,7 @@ Verdict check_server_logs(const importers::ServerLogs& logs, raft::Gravity fail_
         print_json(logs, judged);
     else
         print_text(logs, judged);
-    return verdict_of(logs, judged);
+    return judged.verdict;
 }
 
 }  // namespace whitewater::tools

@@ -3,9 +3,7 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
@@ -13,8 +11,8 @@
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/substance.hpp"
-#include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/text.hpp"
+#include "tools/analysis/traces/judge.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
@@ -24,44 +22,6 @@ using scenarios::Finding;
 using scenarios::Verdict;
 
 namespace {
-
-Verdict verdict_of(const scenarios::Judgement& judged) {
-    return judged.result.findings.empty() ? Verdict::passed
-                                          : judged.result.findings.front().verdict;
-}
-
-// Returns true if the checkers have just found a violation of the same check, whether or not it
-// counts with the present options.
-bool was_found_again(const Finding& reported, const scenarios::Judgement& judged) {
-    const auto is_same = [&](const Finding& found) { return found.name() == reported.name(); };
-    return std::ranges::any_of(judged.result.findings, is_same) ||
-           std::ranges::any_of(judged.result.set_aside, is_same, &scenarios::RuledFinding::finding);
-}
-
-// Completes the checkers' findings, so that the trace gets the verdict of its run. No event shows
-// that n1 has panicked, or that a step has timed out, so those findings come from the header.
-void judge_as_run(const sim::Trace& trace, scenarios::Judgement& judged) {
-    scenarios::RunResult result;
-    result.findings = judged.result.findings;
-    for (Finding& reported : scenarios::findings_of(trace)) {
-        // It was the run that the user cut short, and not this command.
-        if (reported.verdict == Verdict::interrupted) reported.verdict = Verdict::undecided;
-        if (!was_found_again(reported, judged)) result.findings.push_back(reported);
-    }
-    if (result.findings.empty() && trace.records.empty())
-        result.findings = {
-            scenarios::make_finding(Verdict::vacuous, "vacuity_check.nothing_happened",
-                                    "the trace has no events, so nothing was checked")};
-    const std::set<std::string> known(trace.known.begin(), trace.known.end());
-    ignore_known(result, known);
-    // If the checkers have reached that verdict by themselves, their findings stand.
-    if (!judged.result.findings.empty() && verdict_of(judged) == result.verdict) return;
-    result.figures.omitted = judged.result.figures.omitted;
-    scenarios::Tally tally;
-    tally.add(result);
-    judged.result.findings =
-        result.findings.empty() ? judge_vacuity(tally, known).findings : result.findings;
-}
 
 // Returns the lines about advice, and about which checks ran or were relaxed.
 std::string notes_on(const scenarios::RunResult& result) {
@@ -88,7 +48,7 @@ void print_text(const sim::Trace& trace, const std::string& file,
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
-    if (verdict_of(judged) == Verdict::vacuous)
+    if (analysis::verdict_of(judged) == Verdict::vacuous)
         return print_out("vacuous  {}  {}: {}\n", file, run,
                          printable(judged.result.findings.front().sentence));
     const std::string exemptions = notes_on(judged.result);
@@ -126,8 +86,8 @@ void print_json(const sim::Trace& trace, const std::string& file,
     line["events"] = trace.records.size();
     line["observations"] = judged.observations;
     line["operations"] = judged.operations;
-    line["verdict"] = name_of(verdict_of(judged));
-    line["exit"] = exit_code(verdict_of(judged));
+    line["verdict"] = name_of(analysis::verdict_of(judged));
+    line["exit"] = exit_code(analysis::verdict_of(judged));
     line["verdict_of_run"] = trace.verdict;
     line["exemptions"] = exemptions_json(judged.result.exemptions);
     line["findings"] = scenarios::findings_json(judged.result.findings);
@@ -160,21 +120,17 @@ std::string advice_lines(const std::vector<Finding>& advice) {
 // the verdict.
 Verdict check_trace(const sim::Trace& trace, const std::string& file,
                     scenarios::ExplainMode explain, ResultFormat format) {
-    Result<scenarios::Judgement> judged = scenarios::judge(trace, file, explain);
+    const Result<scenarios::Judgement> judged = analysis::judge_trace(trace, file, explain);
     if (!judged) {
         report_errors(judged.errors());
         return Verdict::usage;
     }
-    judge_as_run(trace, *judged);
-    std::vector<scenarios::Exemption>& exemptions = judged->result.exemptions;
-    if (const auto lost_disks = scenarios::void_exemption(trace))
-        exemptions.insert(exemptions.begin(), *lost_disks);
     report_refuted_steps(judged->explanation, file);
     if (format == ResultFormat::json)
         print_json(trace, file, *judged);
     else
         print_text(trace, file, *judged);
-    return verdict_of(*judged);
+    return analysis::verdict_of(*judged);
 }
 
 }  // namespace whitewater::tools

@@ -5,6 +5,7 @@
 #include <deque>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -13,7 +14,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 struct TraceOrHistory {
     std::string file;
@@ -30,6 +31,9 @@ struct Inputs {
     std::optional<linearizability::Log> joined;  // all histories as one, if each is of one client
 };
 
+// Returns true if the text is a history rather than a trace of Whitewater.
+bool is_history(std::string_view text);
+
 enum class HistoryGrouping : std::uint8_t { apart, together };
 
 // Reads the files, and those in the folders. If there is a `format`, each is read as a history in
@@ -38,4 +42,4 @@ Inputs read_inputs(const std::vector<std::string>& names,
                    std::optional<linearizability::Format> format, HistoryGrouping histories,
                    const importers::LogOptions& options);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

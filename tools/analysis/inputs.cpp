@@ -1,5 +1,5 @@
 // Recognizes each file by its content, and joins those that belong together.
-#include "tools/whitewater/check/inputs.hpp"
+#include "tools/analysis/inputs.hpp"
 
 #include <fmt/format.h>
 
@@ -23,9 +23,8 @@
 #include "tools/analysis/server_logs/judge.hpp"
 #include "tools/importers/histories/formats.hpp"
 #include "tools/importers/server_logs/lines.hpp"
-#include "tools/whitewater/check/histories/history.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::analysis {
 
 namespace {
 
@@ -228,7 +227,7 @@ bool seem_of_one_run(const std::vector<TraceOrHistory>& recordings) {
 }
 
 bool has_violation(const importers::ServerLogs& logs) {
-    return !analysis::judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
+    return !judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
 }
 
 class InputsReader {
@@ -409,6 +408,13 @@ class InputsReader {
 
 }  // namespace
 
+bool is_history(std::string_view text) {
+    // The start of a trace in JSON Lines. A truncated file may hold only part of it.
+    constexpr std::string_view start_of_trace = "{\"format\":";
+    if (text.starts_with(start_of_trace) || start_of_trace.starts_with(text)) return false;
+    return linearizability::detect_format(text).has_value();
+}
+
 Inputs read_inputs(const std::vector<std::string>& names, std::optional<Format> format,
                    HistoryGrouping histories, const importers::LogOptions& options) {
     InputsReader reader(format, histories, options);
@@ -416,4 +422,4 @@ Inputs read_inputs(const std::vector<std::string>& names, std::optional<Format> 
     return reader.finish();
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::analysis

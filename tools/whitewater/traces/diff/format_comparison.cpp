@@ -11,10 +11,11 @@
 
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/analysis/diff/diff.hpp"
+#include "tools/whitewater/traces/diff/comparison_text.hpp"
 
-namespace whitewater::analysis {
+namespace whitewater::tools {
 
+using analysis::Difference;
 using sim::Record;
 using sim::Trace;
 
@@ -30,7 +31,7 @@ std::string shift_text(std::int64_t us) {
 
 class ComparisonFormatter {
   public:
-    ComparisonFormatter(const Trace& a, const Trace& b, const Comparison& comparison,
+    ComparisonFormatter(const Trace& a, const Trace& b, const analysis::Comparison& comparison,
                         const DiffOptions& options)
         : a_{a}, b_{b}, comparison_(comparison), options_(options) {}
 
@@ -112,7 +113,7 @@ class ComparisonFormatter {
     void scenario_differences() {
         std::vector<const Difference*> list;
         for (const Difference& each : comparison_.differences)
-            if (each.root == from_scenario) list.push_back(&each);
+            if (each.root == analysis::from_scenario) list.push_back(&each);
         if (list.empty()) return;
         line("steps and faults that differ:");
         table(list);
@@ -227,7 +228,7 @@ class ComparisonFormatter {
         table(list);
         std::uint64_t rest = 0;
         for (const Difference& each : comparison_.differences)
-            if (each.root != from_scenario && each.root > 0) ++rest;
+            if (each.root != analysis::from_scenario && each.root > 0) ++rest;
         rest -= list.size();
         if (rest > 0) line(fmt::format("  and their consequences: {}", counted(rest, "event")));
     }
@@ -262,16 +263,16 @@ class ComparisonFormatter {
 
     ComparedRun a_;
     ComparedRun b_;
-    const Comparison& comparison_;
+    const analysis::Comparison& comparison_;
     const DiffOptions& options_;
     std::string out_;
 };
 
 }  // namespace
 
-std::string format_comparison(const Trace& a, const Trace& b, const Comparison& comparison,
-                              const DiffOptions& options) {
+std::string format_comparison(const Trace& a, const Trace& b,
+                              const analysis::Comparison& comparison, const DiffOptions& options) {
     return ComparisonFormatter(a, b, comparison, options).text();
 }
 
-}  // namespace whitewater::analysis
+}  // namespace whitewater::tools

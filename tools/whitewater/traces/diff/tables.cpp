@@ -7,9 +7,9 @@
 
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/analysis/diff/diff.hpp"
+#include "tools/whitewater/traces/diff/comparison_text.hpp"
 
-namespace whitewater::analysis {
+namespace whitewater::tools {
 
 using explain::word_or_number;
 using sim::Names;
@@ -76,7 +76,7 @@ std::string padded(const std::string& text, std::size_t width) {
 // field that differs. If the difference is in no field that the table shows, returns one line that
 // says where to look.
 std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
-                                     const Difference& difference) {
+                                     const analysis::Difference& difference) {
     constexpr std::size_t widest = 56;  // keeps a line below 140 characters
     const std::vector<NamedValue> in_a = fields_of(a, difference.a);
     const std::vector<NamedValue> in_b = fields_of(b, difference.b);
@@ -124,7 +124,7 @@ std::vector<std::string> actions_after(const ComparedRun& run, sim::Seq input) {
     for (sim::Seq seq = input + 1; seq <= run.trace.records.size(); ++seq) {
         const sim::Record& event = run.at(seq);
         if (event.time != first.time) break;
-        if (input_of(run.trace, seq) != input) continue;
+        if (analysis::input_of(run.trace, seq) != input) continue;
         const std::vector<std::string> words = run.formatter.remarks(event);
         const bool has_words = event.kind == sim::Kind::send && !words.empty();
         actions.push_back(run.describe(seq) + (has_words ? ": " + printable(words.front()) : ""));
@@ -148,26 +148,12 @@ std::vector<std::string> messages_that_waited(const ComparedRun& run, sim::Seq i
 
 }  // namespace
 
-// Follows the event's causes back for as long as they are at the same server and instant, but not
-// beyond the end of a message. The result is what made the server act, such as a delivery or a
-// timer.
-sim::Seq input_of(const sim::Trace& trace, sim::Seq event) {
-    while (true) {
-        const sim::Record& effect = trace.records[event - 1];
-        if (effect.cause == 0 || effect.cause >= event || explain::ends_message(effect)) break;
-        const sim::Record& cause = trace.records[effect.cause - 1];
-        if (cause.node != effect.node || cause.time != effect.time) break;
-        event = effect.cause;
-    }
-    return event;
-}
-
 // Returns the lines with which `whitewater diff` shows how a server reacted to the same input in
 // the runs A and B: what it did in both, and what it did in only one. Returns none if it did the
 // same.
 // REQUIRES: `input` is an event that both runs have.
 std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
-                                    const Difference& input) {
+                                    const analysis::Difference& input) {
     std::vector<std::string> rows;
     const auto add = [&rows](const char* label, const std::vector<std::string>& lines) {
         for (const std::string& line : lines) rows.push_back(fmt::format("{:<11}{}", label, line));
@@ -185,4 +171,4 @@ std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
     return rows;
 }
 
-}  // namespace whitewater::analysis
+}  // namespace whitewater::tools

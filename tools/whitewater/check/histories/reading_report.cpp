@@ -1,18 +1,19 @@
 // Sums up the lines, operations, and fields of a history that the reader ignored.
-#include "tools/analysis/histories/doubts.hpp"
+#include "tools/whitewater/check/histories/reading_report.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
-namespace whitewater::analysis {
+namespace whitewater::tools {
 
 using namespace linearizability;
 
@@ -25,10 +26,10 @@ const char* kind_of(const Omission& omission) {
     return kinds_of_omissions[std::to_underlying(omission.kind)];
 }
 
-std::uint64_t count_of_kind(const Log& log, std::string_view kind) {
+std::uint64_t count_of_kind(const Log& log, Ignored::Kind kind) {
     std::uint64_t count = 0;
     for (const Omission& omission : log.omissions.all())
-        count += kind_of(omission) == kind ? omission.count : 0;
+        count += omission.kind == kind ? omission.count : 0;
     return count;
 }
 
@@ -54,67 +55,19 @@ std::string first_text(const Log& log, const Omission& omission) {
 std::string count_text(const Log& log, Ignored::Kind kind) {
     for (const Omission& first : log.omissions.all())
         if (first.kind == kind)
-            return fmt::format("{} (first: {})",
-                               counted(count_of_kind(log, kind_of(first)), kind_of(first)),
+            return fmt::format("{} (first: {})", counted(count_of_kind(log, kind), kind_of(first)),
                                first_text(log, first));
     return "";
 }
 
+// Returns true if the option leaves every answer in the history, and on its key. `group` and
+// --exact split keys, and `outcome`, `fail`, and `info` drop answers.
+bool keeps_evidence(std::string_view option) {
+    return has_any(option,
+                   {" client=", " time=", " unit=", " result=", " swapped=", " miss=", " ok="});
+}
+
 }  // namespace
-
-bool is_named_in(const std::vector<std::string>& names, const Omission& omission) {
-    return std::ranges::any_of(names, [&omission](const std::string& name) {
-        const auto is = [&name](std::string_view known) {
-            return name == known || name == ':' + std::string(known);
-        };
-        return is(omission.name) || (!omission.role.empty() && is(omission.role));
-    });
-}
-
-Result<std::vector<std::string>> remove_ignored_operations(Log& log,
-                                                           const std::vector<std::string>& ignore) {
-    constexpr std::string_view other_writes =
-        " set mset update upsert insert swap add inc incr increment dec decr decrement transfer ";
-    std::vector<std::string> sentences;
-    for (const std::string& name : ignore) {
-        const std::string kind = in_lower_case(name.substr(name.starts_with(':') ? 1 : 0));
-        const auto is_of_kind = [&kind](const Logged& operation) { return operation.f == kind; };
-        const auto is_named = [&](const Omission& omission) {
-            return is_named_in({name}, omission);
-        };
-        if (is_known_operation(kind) || other_writes.contains(' ' + kind + ' ')) {
-            // The name may also be that of a field, such as memcached's token "cas".
-            if (std::ranges::any_of(log.omissions.all(), is_named) ||
-                std::ranges::none_of(log.operations, is_of_kind))
-                continue;
-            return about("--ignore", fmt::format("the verdict on {} depends on '{}'; name only "
-                                                 "unknown operations that change nothing",
-                                                 log.file, kind));
-        }
-        for (const Logged& operation : log.operations) {
-            if (!is_of_kind(operation)) continue;
-            const Place place = log.place_of(operation.call_line);
-            log.omissions.note({Ignored::Kind::operation, kind}, place.file, place.line);
-        }
-        if (const std::size_t count = std::erase_if(log.operations, is_of_kind))
-            sentences.push_back(fmt::format("Assumed that '{}' is read-only, and left out {}.",
-                                            kind, counted(count, "such operation")));
-        if (log.with_spaces) std::erase_if(log.with_spaces->operations, is_of_kind);
-    }
-    return sentences;
-}
-
-std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
-                                   const std::vector<std::string>& ignore) {
-    const Doubt relevant =
-        judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_pass;
-    std::vector<Omission> doubts;
-    for (const Omission& omission : log.omissions.all())
-        if ((omission.doubt == relevant || omission.doubt == Doubt::of_any_verdict) &&
-            !is_named_in(ignore, omission))
-            doubts.push_back(omission);
-    return doubts;
-}
 
 // Returns the line that tells the user how the file was read: its format, and how many lines,
 // operations, and fields were ignored or assumptions made, each with the first example.
@@ -140,8 +93,9 @@ std::string doubt_text(const Log& log, const Omission& doubt) {
 // that are among `doubts`.
 nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>& doubts) {
     nlohmann::ordered_json ignored;
-    for (const char* kind : kinds_of_omissions)
-        ignored[fmt::format("{}s", kind)] = count_of_kind(log, kind);
+    for (std::size_t i = 0; i < kinds_of_omissions.size(); ++i)
+        ignored[fmt::format("{}s", kinds_of_omissions[i])] =
+            count_of_kind(log, static_cast<Ignored::Kind>(i));
     ignored["first"] = nlohmann::ordered_json::array();
     for (const Omission& omission : log.omissions.all()) {
         const bool matters = std::ranges::any_of(doubts, [&](const Omission& doubt) {
@@ -157,4 +111,29 @@ nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>&
     return ignored;
 }
 
-}  // namespace whitewater::analysis
+std::vector<std::string> commands_to_settle(const analysis::HistoryResult& result,
+                                            const std::string& command) {
+    std::vector<std::string> commands;
+    std::ptrdiff_t safe_count = 0;  // of the first commands, which keep all evidence
+    std::string ignoring_all = command;
+    for (const Omission& doubt : result.doubts) {
+        for (const std::string_view line : lines_of(doubt.readings)) {
+            const std::size_t space = std::min(line.find(' '), line.size());
+            std::string value(line.substr(std::min(space + 1, line.size())));
+            if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
+                value.replace(name + 1, std::strlen("NAME"), doubt.name);
+            const std::string longer = fmt::format("{} {}{}", command, line.substr(0, space),
+                                                   value.empty() ? "" : " " + shell_word(value));
+            if (std::ranges::contains(commands, longer)) continue;
+            commands.insert(keeps_evidence(line) ? commands.begin() + safe_count++ : commands.end(),
+                            longer);
+        }
+        ignoring_all += " --ignore " + shell_word(doubt.name);
+    }
+    const bool fails = result.judged.judgement == Judgement::not_linearizable;
+    if (!result.doubts.empty())
+        commands.insert(fails ? commands.begin() + safe_count : commands.end(), ignoring_all);
+    return commands;
+}
+
+}  // namespace whitewater::tools
