@@ -164,11 +164,9 @@ class EtcdReport {
     // Adds the operations of all requests, once all keys and revisions are known.
     Result<void> add_operations() {
         for (const EtcdRequest& request : requests_) {
-            std::uint32_t count = 0;  // of its operations so far
-            const auto add = [&](Text f, Text key, const Datum& argument, const Datum& result) {
-                return add_operation(request, count++, {f, key, argument, result});
-            };
-            if (auto done = add_parts(request, add); !done) return done;
+            split(request);
+            for (std::size_t i = 0; i < singles_.size(); ++i)
+                if (auto done = add_operation(request, i, singles_[i]); !done) return done;
         }
         return {};
     }
@@ -177,8 +175,8 @@ class EtcdReport {
     struct Single {
         Text f;
         Text key;
-        Datum argument;
-        Datum result;
+        Datum argument{};
+        Datum result{};
     };
 
     Result<void> take(const Datum& object) {
@@ -335,36 +333,32 @@ class EtcdReport {
         return std::nullopt;
     }
 
-    template <class Add>
-    Result<void> add_parts(const EtcdRequest& request, Add add) {
+    // Sets `singles_` to the operations on single keys that the request stands for.
+    void split(const EtcdRequest& request) {
+        singles_.clear();
         for (const Part& part : request.parts) {
-            Result<void> done;
             if (part.kind == Part::Kind::get) {
-                done = add_gets(part, add);
+                add_gets(part);
             } else if (part.kind == Part::Kind::remove) {
-                done = add("remove", part.key, nothing, nothing);
+                singles_.push_back({"remove", part.key});
             } else if (const auto held = expected(request, part.key)) {
                 const Datum pair[] = {datum_of(*held), datum_of(part.value)};
                 Datum argument;
                 argument.kind = Datum::Kind::list;
                 argument.items = store_.keep(Datum::Items(pair, 2));
-                done = add("cas", part.key, argument, nothing);
+                singles_.push_back({"cas", part.key, argument});
             } else {
-                done = add("put", part.key, datum_of(part.value), nothing);
+                singles_.push_back({"put", part.key, datum_of(part.value)});
             }
-            if (!done) return done;
         }
-        if (request.revoked_lease == 0) return {};
+        if (request.revoked_lease == 0) return;
         // Nobody knows which keys still belonged to the lease.
-        for (const Text key : leased_[request.revoked_lease])
-            if (auto done = add("remove", key, nothing, nothing); !done) return done;
-        return {};
+        for (const Text key : leased_[request.revoked_lease]) singles_.push_back({"remove", key});
     }
 
     // Adds a get for each key of the range. A key that was not found is missing. If the request
     // asked only for keys, their revisions may tell their values.
-    template <class Add>
-    Result<void> add_gets(const Part& part, Add add) {
+    void add_gets(const Part& part) {
         std::map<Text, Text> found(part.found.begin(), part.found.end());
         std::set<Text> without_value;
         for (const auto& revision : part.revisions) {
@@ -383,12 +377,11 @@ class EtcdReport {
             if (value == found.end() && (!part.is_whole || without_value.contains(*key))) continue;
             const Datum result =
                 datum_of(value == found.end() ? OptionalText() : OptionalText(value->second));
-            if (auto done = add("get", *key, nothing, result); !done) return done;
+            singles_.push_back({"get", *key, nothing, result});
         }
-        return {};
     }
 
-    Result<void> add_operation(const EtcdRequest& request, std::uint32_t number,
+    Result<void> add_operation(const EtcdRequest& request, std::size_t number,
                                const Single& single) {
         LoggedEvent event;
         event.id =
@@ -415,6 +408,7 @@ class EtcdReport {
     DataStore& store_;
     Text file_;  // that is being read
     std::vector<EtcdRequest> requests_;
+    std::vector<Single> singles_;  // of one request
     std::set<Text> keys_;
     std::map<std::pair<Text, std::int64_t>, Text> written_;  // by key and revision
     std::map<std::int64_t, std::set<Text>> leased_;          // by lease: keys that were put with it

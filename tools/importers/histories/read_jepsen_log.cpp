@@ -259,8 +259,7 @@ bool is_history_txt(std::string_view line) {
     if (position == 0) return false;
     while (position < line.size() && is_space(line[position])) ++position;
     const std::string rest = in_lower_case(line.substr(position, nemesis.size()));
-    return rest.starts_with(":invoke") || rest.starts_with(":ok") || rest.starts_with(":fail") ||
-           rest.starts_with(":info");
+    return starts_with_any(rest, {":invoke", ":ok", ":fail", ":info"});
 }
 
 // Tries each layout in which Jepsen logs an operation: without a prefix, after the name of one of

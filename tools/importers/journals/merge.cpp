@@ -278,8 +278,7 @@ class Merger {
     void preview(const sim::Trace& events) {
         if (!events.records.empty()) origin_ = std::min(origin_, events.records.front().time);
         for (const sim::Record& event : events.records) {
-            if (event.kind == static_cast<sim::Kind>(kv::TraceKind::invoke))
-                translator_.preview(events.text_of(event.seq));
+            if (has_kind(event, TraceKind::invoke)) translator_.preview(events.text_of(event.seq));
             if (event.kind != sim::Kind::deliver) continue;
             if (Source* const sender = sender_of(event))
                 sender->has_arrived[sim::event_in(event.msg)] = true;

@@ -403,11 +403,7 @@ void LibraryLineReader::note_possible_new_run() {
 // of term 1. A server that joins later begins with none.
 void LibraryLineReader::note_first_voters(LogText list) {
     std::set<std::string> voters;
-    while (!list.empty()) {
-        const LogText voter = list.substr(0, list.find_first_of(",{} \t"));
-        if (!voter.empty()) voters.emplace(voter);
-        list.remove_prefix(std::min(voter.size() + 1, list.size()));
-    }
+    for (const LogText voter : parts_between(list, ",{} \t")) voters.emplace(voter);
     if (voters.empty()) return;
     const std::uint32_t group = file_.group_named(std::string(group_of_line()));
     if (file_.logs.first_voters.try_emplace(group, voters).first->second == voters) return;
