@@ -70,6 +70,10 @@ enum class ReadMode : std::uint8_t {
 
 enum class Switch : std::uint8_t { off, on };
 
+namespace audit {
+struct Audit;
+}
+
 // The settings of one server. Most are the same on all servers of a cluster.
 struct Settings {
     NodeId self;
@@ -96,6 +100,7 @@ struct Settings {
     std::uint64_t keep = 100;      // entries that stay in memory although a snapshot covers them
     std::uint64_t chunk = 65'536;  // the most bytes of a snapshot in one message
     Switch audit = Switch::off;    // see audit/audited_server.hpp
+    audit::Audit* audit_of_run = nullptr;
     // Only for other Rafts: the values of the adapter's options in its order (none: the defaults),
     // and whether a trace keeps what the server logs. A scenario names its options as NAME=VALUE,
     // and GuestRaft::factory() turns those into the values.

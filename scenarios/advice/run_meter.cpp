@@ -66,7 +66,6 @@ class RunMeter::Duties {
         const auto* change = std::get_if<raft::ChangeMembers>(&input);
         const auto* transfer = std::get_if<raft::TransferLeadership>(&input);
         if (is_over_ || (change == nullptr && transfer == nullptr)) return;
-        if (last_.seq == 0) return;  // no event yet, so this is an unrecorded trial run
         finish({});
         advance_to(std::max(model.now(), model[id].clock.true_time(now)));
         if (change != nullptr) duties::on_asked_to_change(model, model[id], *change);

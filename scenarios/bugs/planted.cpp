@@ -2,6 +2,7 @@
 #include "scenarios/bugs/planted.hpp"
 
 #include <algorithm>
+#include <cstring>
 
 #include "sim/base/check.hpp"
 
@@ -18,6 +19,7 @@ bool is_known(std::string_view name) {
 }
 
 Planted::Planted(std::string_view name) {
+    if (planted != 0) outer_memory_.assign_range(std::as_bytes(std::span(memory)));
     if (name.empty()) return;
     CHECK(planted == 0, "cannot plant {}: there is another bug already", name);
     CHECK(is_known(name), "there is no bug called {}", name);
@@ -25,7 +27,10 @@ Planted::Planted(std::string_view name) {
 }
 
 Planted::~Planted() {
-    planted = 0;
+    if (outer_memory_.empty())
+        planted = 0;
+    else
+        std::memcpy(memory, outer_memory_.data(), sizeof memory);
 }
 
 }  // namespace whitewater::bugs

@@ -2,8 +2,10 @@
 // them.
 #pragma once
 
+#include <cstddef>
 #include <span>
 #include <string_view>
+#include <vector>
 
 namespace whitewater::bugs {
 
@@ -19,12 +21,16 @@ bool is_known(std::string_view name);
 // affects all servers of the process.
 class Planted {
   public:
-    // Plants nothing if the name is empty. REQUIRES: the name is empty, or is_known(name) and no
-    // other bug is planted.
+    // Plants nothing if the name is empty. A bug that is already planted then stays, and gets its
+    // memory back in the end, so one run can take place within another.
+    // REQUIRES: the name is empty, or is_known(name) and no other bug is planted.
     explicit Planted(std::string_view name);
     ~Planted();
     Planted(const Planted&) = delete;
     Planted& operator=(const Planted&) = delete;
+
+  private:
+    std::vector<std::byte> outer_memory_;  // empty if no bug was planted before
 };
 
 }  // namespace whitewater::bugs

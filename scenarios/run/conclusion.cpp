@@ -15,6 +15,12 @@
 
 namespace whitewater::scenarios {
 
+// Returns the finding of a failed check as of now, with the time at the start of its sentence.
+Finding RunLoop::failed_now(Finding finding) {
+    finding.sentence.insert(0, "at " + to_text(cluster_.world().now()) + ": ");
+    return found_now(std::move(finding));
+}
+
 Finding RunLoop::found_now(Finding finding) {
     return scenarios::found_now(std::move(finding), cluster_.world());
 }
@@ -48,6 +54,25 @@ void RunLoop::report_with(raft::FindingFact fact, Finding finding) {
 
 void RunLoop::report_warnings(const std::vector<std::string>& texts) {
     for (const std::string& text : texts) report(RunWarning{text});
+}
+
+// Gets the first wrong step of our own Raft, and returns true if the run should show its harm.
+//
+// A leader keeps its lease during a transfer, which the audit reports at once. A second later, two
+// servers hold a lease. That violation says more, so it sets the verdict, and the wrong step comes
+// last (Audit.ComesAfterARealCheckThatTheRunBreaksLater). Without a violation, the run ends at the
+// wrong step, so that its trace and its causes have nothing that came later.
+bool RunLoop::goes_on_after(const raft::ConsensusFailure& wrong_step) {
+    if (!will_violate_) return false;
+    Reports so_far = reports_;
+    so_far.emplace_back(&cluster_.safety().findings());
+    so_far.emplace_back(failed_now(finding_of(wrong_step)));
+    const std::vector<Finding> failed = judge_.rule(so_far, context()).findings;
+    // A wrong step that is known, or that follows a violation, has nothing more to show.
+    const bool sets_verdict = !failed.empty() && failed.front().kind.is(Family::audit);
+    if (!sets_verdict || !will_violate_()) return false;
+    wrong_step_ = failed.front();
+    return true;
 }
 
 bool RunLoop::has_waited_in_vain() const {
@@ -86,7 +111,7 @@ void RunLoop::report_safety() {
     if (is_aborted() && !has_broken_property) report(options_.abort->finding);
     report(&cluster_.safety().findings());
     if (is_aborted() && has_broken_property) report(options_.abort->finding);
-    for (Finding& finding : failed_checks(cluster_)) report(found_now(std::move(finding)));
+    for (Finding& finding : failed_checks(cluster_)) report(failed_now(std::move(finding)));
 }
 
 void RunLoop::report_history() {
@@ -153,7 +178,8 @@ RunContext RunLoop::context() const {
                     name_overtaking(cluster_, failure);
                 },
             .first_posix_loss = cluster_.world().first_posix_loss(),
-            .has_raft_stopped = cluster_.failed_consensus().has_value()};
+            .has_raft_stopped = cluster_.failed_consensus().has_value(),
+            .wrong_step = wrong_step_};
 }
 
 RunFigures RunLoop::figures() {

@@ -22,10 +22,4 @@ RunResult run_twice(const Scenario& scenario, const RunOptions& options);
 // Describes the first difference between two traces. Returns nullopt if they are equal.
 std::optional<std::string> first_difference(const sim::Trace& first, const sim::Trace& second);
 
-// Runs the scenario once. The audit, our Raft's check of its own steps, ends a run at the first
-// wrong one. Unlike run(), this doesn't then look for a safety violation that would follow.
-RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options);
-// Returns true if the first finding comes from the audit.
-bool starts_with_audit_finding(const RunResult& result);
-
 }  // namespace whitewater::scenarios

@@ -29,11 +29,13 @@ constexpr std::uint64_t steps_between_looks = 1'024;
 
 }  // namespace
 
-RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
+RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options,
+                 std::function<bool()> will_violate)
     : fitted_(scenario, options.raft.guest),
       scenario_(fitted_.scenario()),
       options_(options),
       judge_(judge_for(options)),
+      will_violate_(std::move(will_violate)),
       planted_(scenario.setup.mutation.value_or("")),
       collector_(options.trace == nullptr ? discarded_ : *options.trace),
       cluster_(settings()),
@@ -50,6 +52,7 @@ kv::ClusterSettings RunLoop::settings() {
         options_.raft.is_ours() ? options_.consensus : features_.watching(options_.consensus));
     options_.raft.configure(settings, scenario_.setup);
     judge_.configure_checkers(settings);
+    if (scenario_.setup.raft.audit) settings.raft.audit_of_run = &audit_;
     settings.raft.is_recorded = options_.trace != nullptr;
     settings.observer = options_.observer;
     if (options_.application) settings.application = options_.application();

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/invariants/audit/audit.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
@@ -27,8 +28,10 @@ namespace whitewater::scenarios {
 // those steps.
 class RunLoop {
   public:
-    // Boots the servers. Both arguments must outlive this object.
-    RunLoop(const Scenario& scenario, const RunOptions& options);
+    // Boots the servers. The scenario and the options must outlive this object. If the audit finds
+    // a wrong step, the run ends there, unless `will_violate` foresees a violation.
+    RunLoop(const Scenario& scenario, const RunOptions& options,
+            std::function<bool()> will_violate = {});
 
     // Waits until the first step may begin. This and the next two return false if the run has
     // ended. Only finish() may follow then.
@@ -84,11 +87,13 @@ class RunLoop {
     std::vector<Finding> failures() const { return judge_.failures_in(reports_); }
 
     // These are in conclusion.cpp.
+    Finding failed_now(Finding finding);
     void report(Verdict verdict, std::string id, std::string sentence);
     void report_failed_step(const Finding& finding);
     void report_step(Finding finding, raft::Facts facts = {});
     void report_with(raft::FindingFact fact, Finding finding);
     void report_warnings(const std::vector<std::string>& texts);
+    bool goes_on_after(const raft::ConsensusFailure& wrong_step);
     bool has_waited_in_vain() const;
     RunResult conclude();
     void report_safety();
@@ -103,6 +108,10 @@ class RunLoop {
     const RunOptions& options_;
     Judge judge_;
     Reports reports_;
+    StateDifferences differences_;
+    std::function<bool()> will_violate_;
+    raft::audit::Audit audit_{std::bind_front(&RunLoop::goes_on_after, this)};
+    std::optional<Finding> wrong_step_;  // that the run went on after
     raft::TermNotation notation_{judge_.traits};
     Activity& activity_ = activity();
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
@@ -114,7 +123,6 @@ class RunLoop {
     std::optional<LivenessPhase> phase_;
     sim::Seq recovered_ = 0;         // the last event of the recovery; 0: there was none
     std::optional<Time> formed_at_;  // when the steps began, if the cluster had to form first
-    StateDifferences differences_;
     RunFigures figures_;
     RunLimits limits_{options_.max_events};
     bool has_begun_ = false;

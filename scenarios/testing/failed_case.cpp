@@ -181,7 +181,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
         // A run with the same fingerprint has shown the body the same things.
         const bool is_same_run = result.fingerprint == failed.result.fingerprint;
         if (finding.kind.is(scenarios::Variant::property_failed) && is_same_run)
-            fail_by(finding, result);
+            result.fail_only_by(finding);
         return result;
     };
     const RunResult result = judged(run_here(scenario, testing::run_options()));

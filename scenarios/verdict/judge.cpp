@@ -280,6 +280,10 @@ RunResult Judge::rule(const Reports& reports, const RunContext& context) const {
     excuse_named(result, known);
     excuse_consequences(result, context);
     ignore_known(result, known);
+    if (context.wrong_step) {
+        result.findings.push_back(*context.wrong_step);
+        result.verdict = result.findings.front().verdict;
+    }
     return result;
 }
 

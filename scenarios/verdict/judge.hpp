@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -30,6 +31,8 @@ struct RunContext {
     std::function<void(Finding&)> add_circumstances = [](Finding&) {};
     sim::Seq first_posix_loss = 0;  // a loss that neither ext4 nor XFS can have; 0: none
     bool has_raft_stopped = false;  // the Raft's own failure has ended the run
+    // A finding of the audit that the run went on after. It ranks below all that it led to.
+    std::optional<Finding> wrong_step{};
 };
 
 // How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a

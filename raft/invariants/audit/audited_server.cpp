@@ -5,6 +5,7 @@
 #include <bit>
 
 #include "raft/codec/codec.hpp"
+#include "raft/invariants/audit/audit.hpp"
 #include "raft/invariants/audit/auditors.hpp"
 #include "sim/base/check.hpp"
 
@@ -12,29 +13,49 @@ namespace whitewater::raft::audit {
 
 void AuditedServer::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     server_.start(now, disk, effects);
+    if (is_audit_over()) return;
     CHECK(effects.halted == server_.corruption().has_value(), "only corruption prevents a start");
     if (effects.halted) return stays_halted(now);
     files_.emplace(disk);
     state_ = State::of(server_.raft());
     now_ = now;
-    check(now, nullptr, effects);
+    audit(now, nullptr, effects);
 }
 
 void AuditedServer::step(LocalTime now, const Input& input, Effects& effects) {
     server_.step(now, input, effects);
+    if (is_audit_over()) return;
     if (effects.halted) return stays_halted(now);
-    check(now, &input, effects);
+    audit(now, &input, effects);
 }
 
-void AuditedServer::check(LocalTime now, const Input* input, const Effects& effects) {
+bool AuditedServer::is_audit_over() const {
+    return settings_.audit_of_run != nullptr && settings_.audit_of_run->is_over;
+}
+
+void AuditedServer::audit(LocalTime now, const Input* input, const Effects& effects) {
     Step step{settings_, server_.raft(), effects, input, state_, State::of(server_.raft()), now};
     state_ = step.after;
+    try {
+        if (!check(step)) return;
+    } catch (const ConsensusFailure& wrong_step) {
+        Audit* const shared = settings_.audit_of_run;
+        if (shared == nullptr || !shared->report(wrong_step)) throw;
+        shared->is_over = true;
+        return;
+    }
+    // A server that accepts a forgery has left the real run, which can't go on then.
+    if (step.message && std::has_single_bit(++messages_)) drops_forgeries(step);
+}
+
+// Returns false if the input never reached the core.
+bool AuditedServer::check(Step& step) {
     decode_messages(step);
     reports_.check(step);
     files_->check(step);
     // The core hears neither of a damaged message nor of a sync that waits for an earlier one.
-    if (step.is<Packet>() && !step.message) return;
-    if (step.is<Synced>() && step.after.durable == step.before.durable) return;
+    if (step.is<Packet>() && !step.message) return false;
+    if (step.is<Synced>() && step.after.durable == step.before.durable) return false;
     keep_time(step);
     step.was_transferring = transfers_.is_in_progress();
     elections_.check(step);
@@ -43,7 +64,7 @@ void AuditedServer::check(LocalTime now, const Input* input, const Effects& effe
     reads_.check(step);
     membership_.check(step);
     transfers_.check(step);
-    if (step.message && std::has_single_bit(++messages_)) drops_forgeries(step);
+    return true;
 }
 
 void AuditedServer::decode_messages(Step& step) {

@@ -13,7 +13,8 @@
 
 namespace whitewater::raft::audit {
 
-// Has the same effects as a Server, but throws a ConsensusFailure at the first broken rule.
+// Has the same effects as a Server. At the first broken rule, it throws a ConsensusFailure, unless
+// Settings::audit_of_run lets the run go on.
 class AuditedServer final : public Consensus {
   public:
     explicit AuditedServer(const Settings& settings) : AuditedServer(settings, settings) {}
@@ -27,7 +28,9 @@ class AuditedServer final : public Consensus {
     bool verifies_packets() const override { return true; }
 
   private:
-    void check(LocalTime now, const Input* input, const Effects& effects);
+    bool is_audit_over() const;
+    void audit(LocalTime now, const Input* input, const Effects& effects);
+    bool check(Step& step);
     void decode_messages(Step& step);
     void keep_time(Step& step);
     void drops_forgeries(const Step& step);

@@ -64,11 +64,11 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
     return result;
 }
 
-// Runs one seed with `runner`, and returns the result with all that the task asks for: the trace,
-// the faults and features of a failed run, and the situations. Each of these needs a sink for the
-// events. The sinks form a chain: each new one passes the events on to the previous `recording`.
-ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
-                            const workers::Assignment& assignment) {
+// Runs one seed, and returns the result with all that the task asks for: the trace, the faults and
+// features of a failed run, and the situations. Each of these needs a sink for the events. The
+// sinks form a chain: each new one passes the events on to the previous `recording`.
+ScenarioAnswer answer_for(const Scenario& scenario, const ScenarioTask& task,
+                          const workers::Assignment& assignment) {
     sim::Trace trace;
     std::optional<sim::BinaryRecording> recording;
     RunOptions options = task.options;
@@ -84,7 +84,8 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
     std::optional<SituationMeter> meter;
     if (task.counts_situations)
         options.recording = &meter.emplace(scenario.setup, options.recording);
-    ScenarioAnswer answer{run_scenario(scenario, options, runner)};
+    ScenarioAnswer answer{
+        run_scenario(scenario, options, task.is_twice ? scenarios::run_twice : scenarios::run)};
     if (meter) answer.situations = meter->situations();
     if (keeper && !answer.result.findings.empty())
         answer.ingredients =
@@ -100,26 +101,16 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
 // Nearly all runs of our own Raft pass, and all are deterministic. So they keep no events, and one
 // that fails is repeated for its ingredients. A library fails too often for that, and may not fail
 // again.
-//
-// The audit, which checks each step of our own Raft, makes run() simulate twice if events go to a
-// listener, because it can't take events back. So a search first tries a single pass, and starts
-// over only if the audit finds something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const workers::Assignment& assignment) {
-    if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
-    if (task.wants_ingredients && !task.is_recorded && task.options.raft.is_ours()) {
+    if (task.wants_ingredients && !task.is_recorded && !task.is_twice &&
+        task.options.raft.is_ours()) {
         ScenarioTask quick = task;
         quick.wants_ingredients = false;
-        ScenarioAnswer answer =
-            answer_using(scenarios::run_to_first_stop, scenario, quick, assignment);
+        ScenarioAnswer answer = answer_for(scenario, quick, assignment);
         if (answer.result.findings.empty() || was_interrupted(answer.result)) return answer;
     }
-    if (task.wants_ingredients && !task.is_recorded) {
-        ScenarioAnswer answer =
-            answer_using(scenarios::run_to_first_stop, scenario, task, assignment);
-        if (!scenarios::starts_with_audit_finding(answer.result)) return answer;
-    }
-    return answer_using(scenarios::run, scenario, task, assignment);
+    return answer_for(scenario, task, assignment);
 }
 
 // Runs `attempt`, and tells the separate failures of a failed run from their consequences. For

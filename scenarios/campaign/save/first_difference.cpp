@@ -64,8 +64,7 @@ class SideBySideAdapter {
         // the old one's clock advances until it acts, too. If the changed one doesn't act, the old
         // one doesn't get the tick.
         both_ignoring_timing,
-        only_change,  // a server that starts in this way never runs the old version
-        only_base,    // only the old version, because the changed one would crash in this call
+        only_base,  // only the old version, because the changed one would crash in this call
     };
 
     // `turn` is asked before each call. Only one object may exist at a time. The Rafts must outlive
@@ -283,7 +282,6 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
 void SideBySideAdapter::call(Server& server, const std::function<void()>& change,
                              const std::function<void()>& base) {
     const Turn turn = current_turn_ = turn_();
-    if (turn == Turn::only_change) return change();
     std::exception_ptr crash_of_change;
     // With `only_base`, this call has killed the worker in an earlier attempt, so the changed
     // version must not get it again.
@@ -427,9 +425,6 @@ class SideBySideRun {
         sim::Record event;
         // `twins` asks this before each call, to learn which versions get that call.
         const auto turn = [&] {
-            // With `raft audit on`, a scenario is simulated twice, and only the second pass has a
-            // trace. Compare only in that one. Its trace has an event before the first call.
-            if (trace.records.empty()) return SideBySideAdapter::Turn::only_change;
             event = trace.records.back();
             counter_.set(++calls);
             if (calls == fatal_call_) return SideBySideAdapter::Turn::only_base;

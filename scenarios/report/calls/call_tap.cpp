@@ -73,6 +73,7 @@ CallTap::CallTap(RunOptions& options, Listener listener)
     options.consensus = [this, guest_tap, create = options.consensus](
                             const raft::Settings& settings) -> std::unique_ptr<raft::Consensus> {
         std::unique_ptr<raft::Consensus> server = create(settings);
+        if (!settings.is_recorded) return server;  // run() is looking ahead, after a wrong step
         auto* guest = dynamic_cast<raft::guest::Guest*>(server.get());
         if (guest == nullptr)
             return std::make_unique<TappedConsensus>(std::move(server), settings.self, *this);
@@ -82,9 +83,6 @@ CallTap::CallTap(RunOptions& options, Listener listener)
 }
 
 void CallTap::tell(CallPart part) const {
-    // Skips calls made before any event. They belong to an untraced trial run, which run() makes
-    // first if `raft audit` is on.
-    if (last_ == 0) return;
     part.after = last_;
     part.time = activity().now;
     listener_(part);

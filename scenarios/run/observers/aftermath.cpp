@@ -94,8 +94,6 @@ std::optional<Finding> unobserved_violation(const kv::OperationTracker& operatio
     return finding;
 }
 
-// Decides whose fault a failed assertion is.
-
 // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
 // unless Raft has already violated a property that the other code relies on.
 std::vector<Finding> failed_checks(const kv::Cluster& cluster) {
@@ -108,8 +106,6 @@ std::vector<Finding> failed_checks(const kv::Cluster& cluster) {
         findings.push_back(
             finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
     }
-    for (Finding& finding : findings)
-        finding.sentence.insert(0, fmt::format("at {}: ", to_text(cluster.world().now())));
     return findings;
 }
 

@@ -90,5 +90,35 @@ TEST(Audit, ComesAfterARealCheckThatTheRunBreaksLater) {
     EXPECT_TRUE(result.findings.back().name().starts_with("audit:"));
 }
 
+TEST(Audit, LeavesARunThatGoesOnAsItIs) {
+    const std::string steps =
+        "mutation lease_survives_transfer\nwait 1s\nlet old = leader\nlet new = follower\n"
+        "drop any from new to old\ntransfer leadership to new\nwait 1s\n";
+    const auto run_of = [&steps](const std::string& audit) {
+        return run(parse("nodes 3\nraft reads lease audit " + audit + "\n" + steps, "test").value(),
+                   {});
+    };
+    EXPECT_EQ(run_of("on").fingerprint, run_of("off").fingerprint);
+}
+
+TEST(Audit, EndsARunThatWouldHaveNoViolation) {
+    const RunResult result = run_with("mutation rotten_log_truncated\nraft audit on\n");
+    ASSERT_EQ(result.findings.size(), 1U);
+    EXPECT_EQ(result.findings.front().event, result.figures.records);
+}
+
+TEST(Audit, NeedsNoSecondPassForARecordedRun) {
+    int starts = 0;
+    sim::Trace trace;
+    RunOptions options;
+    options.trace = &trace;
+    options.consensus = [&starts](const raft::Settings& settings) {
+        ++starts;
+        return kv::our_raft(settings);
+    };
+    run(parse("nodes 3\nraft audit on\nwait 1s\n", "test").value(), options);
+    EXPECT_EQ(starts, 3);
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::audit_test
