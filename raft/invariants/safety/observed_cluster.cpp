@@ -31,9 +31,8 @@ void ObservedCluster::add_election(const ObservedServer& s) {
 }
 
 const ObservedElection* ObservedCluster::election_in(Term term) const {
-    for (auto e = elections.rbegin(); e != elections.rend() && e->term >= term; ++e) {
+    for (auto e = elections.rbegin(); e != elections.rend() && e->term >= term; ++e)
         if (e->term == term) return &*e;
-    }
     return nullptr;
 }
 
@@ -73,9 +72,8 @@ const TermRuns& ObservedCluster::log_up_to(EntryId last) const {
 
 [[gnu::flatten]] NodeSet ObservedCluster::durable_holders(EntryId entry, NodeSet among) const {
     NodeSet holders;
-    for (NodeId voter : among) {
+    for (const NodeId voter : among)
         if (server(voter).disk.holds(entry)) holders.insert(voter);
-    }
     return holders;
 }
 

@@ -12,21 +12,17 @@ QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes) {
 }
 
 bool Quorums::is_declared_enough(NodeSet holders, const Configuration& members) const {
-    const auto is_enough_of = [&](NodeSet set) {
+    return for_all_voter_sets(members, [&](NodeSet set) {
         return (holders & set).size() >= size_for(set, declared).to_commit;
-    };
-    return is_enough_of(members.new_voters()) &&
-           (!members.is_joint() || is_enough_of(members.old_voters()));
+    });
 }
 
 bool Quorums::can_elect(NodeSet votes, const Configuration& members) const {
-    const auto is_enough_of = [&](NodeSet set) {
+    return for_all_voter_sets(members, [&](NodeSet set) {
         const std::uint32_t count = (votes & set).size();
         return count * 2 > set.size() &&
                count >= std::min(size_for(set, declared).to_elect, set.size());
-    };
-    return is_enough_of(members.new_voters()) &&
-           (!members.is_joint() || is_enough_of(members.old_voters()));
+    });
 }
 
 bool Quorums::meets_every_election(NodeSet holders, const Configuration& members) const {

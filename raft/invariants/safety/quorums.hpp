@@ -40,11 +40,16 @@ struct Quorums {
     bool can_elect(NodeSet votes, const Configuration& members) const;
 };
 
+// Returns true if `test` accepts the new voters and, in a joint configuration, the old ones.
+template <class Test>
+bool for_all_voter_sets(const Configuration& members, Test test) {
+    return test(members.new_voters()) && (!members.is_joint() || test(members.old_voters()));
+}
+
 // Deliberately doesn't ask Configuration::is_met_by(), so that a mistake there can't hide itself.
 inline bool is_majority(NodeSet nodes, const Configuration& members) {
     const auto has_most_of = [nodes](NodeSet set) { return (nodes & set).size() * 2 > set.size(); };
-    return has_most_of(members.new_voters()) &&
-           (!members.is_joint() || has_most_of(members.old_voters()));
+    return for_all_voter_sets(members, has_most_of);
 }
 
 inline bool have_same_voters(const Configuration& a, const Configuration& b) {

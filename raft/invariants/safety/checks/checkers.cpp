@@ -282,6 +282,7 @@ void Checkers::forget_what_snapshots_cover() {
     states.prune({covered.value - margin});
 }
 
+// The server will start with the first configuration again.
 void Checkers::crashed(ObservedServer& s) {
     elections.forget_unproven_elections(s);
     logs.forget(s.self);

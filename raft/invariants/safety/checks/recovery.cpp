@@ -5,7 +5,6 @@
 
 namespace whitewater::raft {
 
-// REQUIRES: `s.disk` is still the disk from before the crash.
 void RecoveryChecker::recovered(const ObservedServer& s, CastVote found) {
     const Index last = s.disk.last_safe_from_crash();
     required_[s.self] = {.durable = entry_at(s.disk.log(), last),

@@ -127,7 +127,7 @@ class LogChecker : Checker {
     void persisting(const ObservedServer& s) {
         if (owed_[s.self].last() != Index{}) keeps_promised_entries(s);
     }
-    void forget(NodeId id) { owed_[id] = {}; }
+    void forget(NodeId id) { owed_[id] = {}; }  // also after a crash
 
     // Returns true if the entry continues the log.
     bool contiguous_log(ObservedServer& s, EntryId entry);
@@ -197,7 +197,9 @@ class RecoveryChecker : Checker {
   public:
     using Checker::Checker;
 
+    // REQUIRES: `s.disk` is still the disk from before the crash.
     void recovered(const ObservedServer& s, CastVote found);
+    // Checks the recovered log once all its entries have been observed.
     void finish_if_complete(ObservedServer& s);
 
   private:

@@ -33,7 +33,7 @@ bool VoteChecker::may_have_sent_vote(const ObservedServer& s, Term term) {
 }
 
 // §3.4: "each server will vote for at most one candidate in a given term". Compares with the latest
-// vote. After a restart, that is the latest vote that was durable or sent (see crashed()).
+// vote. After a restart, that is the latest vote that was durable or sent (see lose_memory()).
 // Cost: two comparisons.
 void VoteChecker::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     if (s.vote.candidate == nobody) return;
@@ -74,7 +74,7 @@ void VoteChecker::keeps_saved_vote(const ObservedServer& s, CastVote written) {
 }
 
 // §3.3: a server's current term "increases monotonically over time", even across restarts. After a
-// crash, the comparison is with the durable term (see crashed()). Cost: one comparison.
+// crash, the comparison is with the durable term (see lose_memory()). Cost: one comparison.
 void VoteChecker::monotonic_term(const ObservedServer& s, Term term) {
     count_comparison(Check::monotonic_term);
     if (term >= s.term) return;
