@@ -109,6 +109,10 @@ std::string broken_by_system_header(std::string_view path, std::string_view head
     if (must_be_deterministic(path) && depends_on_machine(header))
         return fmt::format("{} must not include <{}>: a run depends only on its seed", layer,
                            header);
+    const bool is_program = starts_with_any(path, {"tools/whitewater/", "tools/server/", "tests/"});
+    if (header.starts_with("boost/program_options") && !is_program)
+        return fmt::format("{} must not include <{}>: only a program parses options", layer,
+                           header);
     const bool is_standard = header.find_first_of("./") == std::string_view::npos;
     if (!is_standard && !starts_with_any(header, libraries_of(path)))
         return fmt::format("{} must not depend on <{}>", layer, header);

@@ -95,6 +95,20 @@ TEST(DependencyRule, AllowsSystemHeadersOnlyInTheirLayers) {
     EXPECT_FALSE(breaks("tools/whitewater/main.cpp", "boost/program_options.hpp"));
 }
 
+TEST(Libraries, NeitherPrintNorParseOptions) {
+    for (const std::string path :
+         {"scenarios/host/files.cpp", "scenarios/rafts/guest.cpp", "scenarios/campaign/search.cpp",
+          "tools/analysis/diff/compare.cpp"}) {
+        for (const char* code : {"fmt::print(text);", "std::cerr << text;", "fputs(text, stderr);",
+                                 "tools::print_err(text);"})
+            EXPECT_NE(found(banned_words, path, code), "") << path << ": " << code;
+        for (const char* code : {"#include <boost/program_options.hpp>\n",
+                                 "#include \"tools/whitewater/support/output/print.hpp\"\n"})
+            EXPECT_NE(found(broken_dependencies, path, code), "") << path << ": " << code;
+        EXPECT_EQ(found(banned_words, path, "notifier.note(text);"), "") << path;
+    }
+}
+
 TEST(DependencyRule, KeepsTheCheckMacroOutOfInstalledHeaders) {
     const std::string include = "#include \"sim/base/check.hpp\"\n";
     EXPECT_NE(found(broken_dependencies, "sim/base/result.hpp", include), "");

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/text.hpp"
 #include "tests/source/rules.hpp"
 
 namespace whitewater::source {
@@ -27,6 +28,7 @@ constexpr std::string_view threads = "a run uses one thread";
 constexpr std::string_view address = "addresses differ from run to run";
 constexpr std::string_view unsafe =
     "use tools/whitewater/support/output/print.hpp, which escapes text";
+constexpr std::string_view silent = "a library doesn't print; return an error, or tell a Notifier";
 
 // Banned in sim, raft, kv, and scenarios/language.
 constexpr std::array deterministic = {
@@ -67,7 +69,7 @@ constexpr std::array deterministic = {
     Ban{Match::qualified, "std::owner_less", address},
 };
 
-// Banned in the command line.
+// Banned in the command line, and in the libraries below it.
 constexpr std::array printing = {
     Ban{Match::qualified, "fmt::print", unsafe},
     Ban{Match::qualified, "std::print", unsafe},
@@ -80,6 +82,14 @@ constexpr std::array printing = {
     Ban{Match::qualified, "std::fputs", unsafe},
     Ban{Match::qualified, "std::fwrite", unsafe},
     Ban{Match::qualified, "std::ofstream", "use write_file(), which never leaves half a file"},
+};
+
+// Banned in the libraries below the command line, beside `printing`.
+constexpr std::array streams = {
+    Ban{Match::word, "stdout", silent},    Ban{Match::word, "stderr", silent},
+    Ban{Match::word, "printf", silent},    Ban{Match::word, "puts", silent},
+    Ban{Match::word, "perror", silent},    Ban{Match::prefix, "print_err", silent},
+    Ban{Match::word, "print_out", silent}, Ban{Match::word, "print_lines", silent},
 };
 
 // Banned in every file.
@@ -102,10 +112,15 @@ bool matches(const Ban& ban, const Word& word) {
 }
 
 // The program is about to end after a failed assertion, so that file may print by itself.
+bool must_not_print(std::string_view path) {
+    return starts_with_any(path, {"scenarios/host/", "scenarios/rafts/", "scenarios/campaign/",
+                                  "tools/analysis/"}) &&
+           !path.ends_with("/failed_assertion.cpp");
+}
+
 bool must_print_safely(std::string_view path) {
     return path.starts_with("tools/whitewater/") &&
-           !path.starts_with("tools/whitewater/support/output/print.") &&
-           !path.ends_with("/failed_assertion.cpp");
+           !path.starts_with("tools/whitewater/support/output/print.");
 }
 
 // Returns the first argument of the template whose brackets open at `code[at]`.
@@ -176,7 +191,8 @@ Findings banned_words(const SourceFile& file) {
     };
     for (const Word& word : words_of(code)) {
         judge(word, everywhere);
-        if (must_print_safely(file.path)) judge(word, printing);
+        if (must_print_safely(file.path) || must_not_print(file.path)) judge(word, printing);
+        if (must_not_print(file.path)) judge(word, streams);
         if (!must_be_deterministic(file.path)) continue;
         judge(word, deterministic);
         if (is_ordered_by_address(code, word))
