@@ -67,9 +67,8 @@ bool is_standard(std::string_view name) {
     return !name.starts_with("bugs/") && !name.starts_with("bug_");
 }
 
-// Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
-std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files,
-                             Notifier& notifier) {
+// Returns the scenarios of the library that `word` stands for.
+Result<std::vector<ScenarioFile>> find_in_library(const std::string& word, Notifier& notifier) {
     // Two folders are no part of @all, which projects run. The scenarios of @upstream fail on
     // purpose, and the recipes are too plain to allow for every design of Raft.
     const std::string top(word.substr(1, word.find('/') - 1));
@@ -81,46 +80,45 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
     for (std::string& name : names)
         if (is_apart) name = fmt::format("{}/{}", top, name);
     if (names.empty())
-        return fmt::format("there are no scenarios in {}; set WHITEWATER_SCENARIOS to their folder",
-                           library.string());
-    std::string_view chosen = word.substr(1);
+        return about(
+            word,
+            fmt::format("there are no scenarios in {}; set WHITEWATER_SCENARIOS to their folder",
+                        library.string()));
+    std::string_view chosen = std::string_view(word).substr(1);
     if (chosen.ends_with(extension)) chosen.remove_suffix(extension.size());
     if (chosen.ends_with('/')) chosen.remove_suffix(1);
     const std::string folder = fmt::format("{}/", chosen);
-    const std::size_t before = files.size();
+    std::vector<ScenarioFile> files;
     for (const std::string& name : names)
         if (name == chosen || name.starts_with(folder) || chosen == "all" ||
             (chosen == "standard" && is_standard(name)))
             files.push_back({"@" + name, (library / name).string().append(extension)});
-    if (files.size() > before) return "";
-    return "there is no such scenario" + hint_for(chosen, names);
+    if (files.empty()) return about(word, "there is no such scenario" + hint_for(chosen, names));
+    return files;
 }
 
 // Does the same for a path.
-std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files,
-                          Notifier& notifier) {
+Result<std::vector<ScenarioFile>> find_at_path(const std::string& path, Notifier& notifier) {
     std::error_code none;
-    if (std::vector<ScenarioFile> unused; !fs::exists(path, none)) {
+    if (!fs::exists(path, none)) {
         const std::string file = path + std::string(extension);
         const bool is_file = fs::exists(file, none);
-        if (is_file || add_from_library("@" + path, unused, notifier).empty())
-            return fmt::format("there is no such file; did you mean '{}'?",
-                               is_file ? file : "@" + path);
+        if (is_file || find_in_library("@" + path, notifier))
+            return about(path, fmt::format("there is no such file; did you mean '{}'?",
+                                           is_file ? file : "@" + path));
     }
-    if (!fs::is_directory(path, none)) {
-        files.push_back({path, path});
-        return "";
-    }
-    const Result<Words> found = names_in(path, notifier);
-    if (!found)
-        return fmt::format("{}: {}", found.errors().front().place.file,
-                           found.errors().front().message);
-    const Words& names = *found;
-    for (const std::string& name : names) {
+    if (!fs::is_directory(path, none)) return std::vector<ScenarioFile>{{path, path}};
+    const Result<Words> names = names_in(path, notifier);
+    if (!names)
+        return about(path, fmt::format("{}: {}", names.errors().front().place.file,
+                                       names.errors().front().message));
+    if (names->empty()) return about(path, "no file in this folder ends in .scenario");
+    std::vector<ScenarioFile> files;
+    for (const std::string& name : *names) {
         const std::string file = (fs::path(path) / name).string().append(extension);
         files.push_back({file, file});
     }
-    return names.empty() ? "no file in this folder ends in .scenario" : "";
+    return files;
 }
 
 }  // namespace
@@ -129,9 +127,12 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words, Notifier& n
     std::vector<ScenarioFile> files;
     std::vector<Diagnostic> errors;
     for (const std::string& word : words) {
-        const std::string problem = word.starts_with('@') ? add_from_library(word, files, notifier)
-                                                          : add_from_path(word, files, notifier);
-        if (!problem.empty()) errors.push_back(about(word, problem));
+        const Result<std::vector<ScenarioFile>> found =
+            word.starts_with('@') ? find_in_library(word, notifier) : find_at_path(word, notifier);
+        if (found)
+            files.append_range(*found);
+        else
+            errors.append_range(found.errors());
     }
     if (!errors.empty()) return errors;
     return files;

@@ -180,7 +180,6 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
     run.fail_idle = options.saved.fail_idle;
     run.known = options.saved.known;
     run.fail_on = options.saved.fail_on;
-
     return run;
 }
 

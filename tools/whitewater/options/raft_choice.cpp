@@ -39,26 +39,25 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
     return *origin && error.place.line == 0 ? origin->mistake(error.message) : error;
 }
 
-// Opens the Raft that the command line names. Returns null if it names none. A program starts in
-// `directory`.
-Result<std::shared_ptr<rafts::Guest>> named_guest(const Parsed& parsed, rafts::Guest::Terms terms,
-                                                  const std::string& directory) {
-    if (const std::string name = text_of(parsed, "raft"); rafts::names_library(name))
-        return rafts::Guest::build(name, build_request_of(parsed), terms, console());
-    if (const auto refused = refuse_options_of_library(parsed); !refused) return refused.errors();
-    if (parsed.has("raft")) return rafts::Guest::open(text_of(parsed, "raft"), terms);
-    if (parsed.has("raft-command"))
-        return rafts::Guest::start(text_of(parsed, "raft-command"), terms, directory);
-    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
-    return std::shared_ptr<rafts::Guest>();
-}
-
+// Opens the Raft that the command line names, if any. A program starts in `directory`.
 Result<void> open_named_raft(const Parsed& parsed, CommandOptions& options,
                              const std::string& directory = ".") {
-    Result<std::shared_ptr<rafts::Guest>> guest =
-        named_guest(parsed, options.simulation.terms, directory);
+    using rafts::Guest;
+    const Guest::Terms terms = options.simulation.terms;
+    const std::string name = text_of(parsed, "raft");
+    Result<std::shared_ptr<Guest>> guest;
+    if (rafts::names_library(name))
+        guest = Guest::build(name, build_request_of(parsed), terms, console());
+    else if (auto refused = refuse_options_of_library(parsed); !refused)
+        return refused;
+    else if (parsed.has("raft"))
+        guest = Guest::open(name, terms);
+    else if (parsed.has("raft-command"))
+        guest = Guest::start(text_of(parsed, "raft-command"), terms, directory);
+    else if (terms.saves_first)
+        return about("--saves-first", "needs --raft or --raft-command");
     if (!guest) return guest.errors();
-    options.simulation.guest = std::move(*guest);
+    options.simulation.guest = *guest;
     return {};
 }
 
@@ -106,7 +105,6 @@ std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const P
 
 // A project's scenario is meant for the project's Raft, even if the command starts outside.
 std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
-    if (plants_bug(parsed)) return std::nullopt;
     for (const std::filesystem::path file : parsed.files) {
         if (std::error_code ignored; !std::filesystem::exists(file, ignored)) continue;
         const auto found = scenarios::find_project(
@@ -114,7 +112,7 @@ std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
                                                 : std::filesystem::absolute(file).parent_path());
         if (!found) continue;
         const Result<Project> project = scenarios::read_project(*found);
-        if (project && !raft_of(*project).is_empty() && !names_saved_run(parsed))
+        if (project && !raft_of(*project).is_empty())
             return about(file, fmt::format("this belongs to {}; run the command in that folder, or "
                                            "pass --no-project to test Whitewater's own Raft",
                                            *found));
@@ -123,8 +121,7 @@ std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
 }
 
 // The search for a project ends at a submodule, in which the user hardly means our own Raft.
-std::optional<Diagnostic> project_around_repository(const Parsed& parsed) {
-    if (plants_bug(parsed) || names_saved_run(parsed)) return std::nullopt;
+std::optional<Diagnostic> project_around_repository() {
     std::error_code ignored;
     for (auto folder = std::filesystem::current_path(); folder.has_relative_path();
          folder = folder.parent_path())
@@ -135,12 +132,34 @@ std::optional<Diagnostic> project_around_repository(const Parsed& parsed) {
     return std::nullopt;
 }
 
+// Returns the project whose file applies to the command, or null. Fails if the user probably means
+// a project, but has started the command outside of it.
+Result<std::shared_ptr<const Project>> project_to_test(const Parsed& parsed) {
+    const bool insists = parsed.has("project");
+    if (insists && parsed.has("no-project"))
+        return about("--project", "cannot be combined with --no-project");
+    if (!insists && (parsed.has("no-project") || names_raft(parsed))) return nullptr;
+    if (!insists && !scenarios::find_project()) {
+        if (plants_bug(parsed) || names_saved_run(parsed)) return nullptr;
+        if (const auto error = scenario_of_other_project(parsed)) return *error;
+        if (const auto error = project_around_repository()) return *error;
+        return nullptr;
+    }
+    const Result<Project> project = campaign::project_here();
+    if (!project) return project.errors();
+    if (!insists && plants_bug(parsed) && !raft_of(*project).is_empty()) return nullptr;
+    if (auto errors = errors_in_outputs_beside(*project, parsed); !errors.empty()) return errors;
+    return std::make_shared<const Project>(*project);
+}
+
 }  // namespace
 
-void add_project_options(boost::program_options::options_description& options) {
-    options.add_options()("project",
-                          "test the project's Raft, which is the default inside a project, even "
-                          "for a failure of another Raft")("no-project", "ignore whitewater.toml");
+void add_project_options(po::options_description& options) {
+    auto add = options.add_options();
+    add("project",
+        "test the project's Raft, which is the default inside a project, even for a failure of "
+        "another Raft");
+    add("no-project", "ignore whitewater.toml");
 }
 
 void prefer_project(Parsed& parsed) {
@@ -149,28 +168,15 @@ void prefer_project(Parsed& parsed) {
 }
 
 std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, CommandOptions& options) {
-    const bool insists = parsed.has("project");
-    if (insists && parsed.has("no-project"))
-        return {about("--project", "cannot be combined with --no-project")};
-    if (!insists && (parsed.has("no-project") || names_raft(parsed)))
+    const Result<std::shared_ptr<const Project>> project = project_to_test(parsed);
+    if (!project) return project.errors();
+    options.project = *project;
+    if (!options.project || names_saved_run(parsed))
         return read_simulation_options(parsed, options);
-    if (!insists && !scenarios::find_project()) {
-        if (const auto error = scenario_of_other_project(parsed)) return {*error};
-        if (const auto error = project_around_repository(parsed)) return {*error};
-        return read_simulation_options(parsed, options);
-    }
-    const Result<Project> found = campaign::project_here();
-    if (!found) return found.errors();
-    const Project& project = *found;
-    if (!insists && plants_bug(parsed) && !raft_of(project).is_empty())
-        return read_simulation_options(parsed, options);
-    if (auto errors = errors_in_outputs_beside(project, parsed); !errors.empty()) return errors;
-    options.project = std::make_shared<const Project>(project);
-    if (names_saved_run(parsed)) return read_simulation_options(parsed, options);
     // The project's `set` is meant for random scenarios. It comes first, so the command line wins.
-    for (const ProjectValue& setting : project.settings)
+    for (const ProjectValue& setting : options.project->settings)
         if (parsed.files.empty()) options.simulation.saved.settings.push_back(setting.text);
-    return read_options_over_project(project, parsed, options);
+    return read_options_over_project(*options.project, parsed, options);
 }
 
 std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,

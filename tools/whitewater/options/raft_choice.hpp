@@ -14,7 +14,7 @@
 namespace whitewater::tools {
 
 // Adds --project and --no-project.
-void add_project_options(boost::program_options::options_description& options);
+void add_project_options(po::options_description& options);
 // Lets whitewater.toml supply options even if the command line names the Raft, as it does for
 // `test`. Otherwise, a seed that `test` has printed would draw another scenario.
 void prefer_project(Parsed& parsed);
