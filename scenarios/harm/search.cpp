@@ -264,8 +264,7 @@ class HarmExecutor final : public Executor {
             RunResult filtered;
             filtered.figures = result.figures;
             if (const Finding* harm = harm_in(result, word_)) {
-                filtered.findings = {*harm};
-                filtered.verdict = harm->verdict;
+                filtered.fail_only_by(*harm);
                 // Keep the broken rules and the other consequences, because the shrinker compares
                 // them, too.
                 for (const RuledFinding& excused : result.excused())

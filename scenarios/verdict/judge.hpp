@@ -78,8 +78,5 @@ struct Judge {
 // If a step may have failed for lack of a feature, the run has neither failed nor passed. It is
 // vacuous, and its finding has this ID.
 inline constexpr const char* inapplicable_step = "not_applicable.step";
-// Returns true if the run neither passed nor failed, because a step was not applicable, or a known
-// finding ended it.
-bool is_inconclusive(const RunResult& result);
 
 }  // namespace whitewater::scenarios

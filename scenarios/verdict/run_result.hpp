@@ -100,6 +100,10 @@ void ignore_known(RunResult& result, const std::set<std::string>& known);
 inline constexpr const char* ended_by_known = "known.ended_run";
 bool was_ended_by_known(const RunResult& result);
 
+// Returns true if the run neither passed nor failed, because a step was not applicable, or a known
+// finding ended it.
+bool is_inconclusive(const RunResult& result);
+
 // Returns whether Ctrl-C ended the run early. It may have failed before.
 bool was_interrupted(const RunResult& result);
 

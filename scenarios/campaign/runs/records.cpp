@@ -278,10 +278,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.is_of_search = true;  // has_failed() depends on this
         scenarios::RunResult& result = record.result;
         result.seed = record.run.seed;
-        if (json.at("verdict") != name_of(scenarios::Verdict::passed)) {
-            result.findings = {scenarios::finding_in(json)};
-            result.verdict = result.findings.front().verdict;
-        }
+        if (json.at("verdict") != name_of(scenarios::Verdict::passed))
+            result.fail_only_by(scenarios::finding_in(json));
         for (const Json& failure : json.value("failures", Json::array()))
             record.failures.push_back(failure_in_record(failure));
         // An older record has no list "failures", and describes its only failure in its own fields.

@@ -40,20 +40,16 @@ void judge_as_run(const sim::Trace& trace, scenarios::Judgement& judged) {
     const std::set<std::string> known(trace.known.begin(), trace.known.end());
     ignore_known(result, known);
     // If the checkers have reached that verdict by themselves, their findings stand.
-    if (!judged.result.findings.empty() && verdict_of(judged) == result.verdict) return;
+    if (!judged.result.findings.empty() && judged.result.verdict == result.verdict) return;
     result.figures.omitted = judged.result.figures.omitted;
     scenarios::Tally tally;
     tally.add(result);
-    judged.result.findings =
-        result.findings.empty() ? judge_vacuity(tally, known).findings : result.findings;
+    if (result.findings.empty()) result = judge_vacuity(tally, known);
+    judged.result.verdict = result.verdict;
+    judged.result.findings = std::move(result.findings);
 }
 
 }  // namespace
-
-scenarios::Verdict verdict_of(const scenarios::Judgement& judged) {
-    return judged.result.findings.empty() ? scenarios::Verdict::passed
-                                          : judged.result.findings.front().verdict;
-}
 
 Result<scenarios::Judgement> judge_trace(const sim::Trace& trace, const std::string& file,
                                          scenarios::ExplainMode explain) {

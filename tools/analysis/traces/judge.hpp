@@ -12,6 +12,4 @@ namespace whitewater::analysis {
 Result<scenarios::Judgement> judge_trace(const sim::Trace& trace, const std::string& file,
                                          scenarios::ExplainMode explain);
 
-scenarios::Verdict verdict_of(const scenarios::Judgement& judged);
-
 }  // namespace whitewater::analysis

@@ -48,7 +48,7 @@ void print_text(const sim::Trace& trace, const std::string& file,
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
-    if (analysis::verdict_of(judged) == Verdict::vacuous)
+    if (judged.result.verdict == Verdict::vacuous)
         return print_out("vacuous  {}  {}: {}\n", file, run,
                          printable(judged.result.findings.front().sentence));
     const std::string exemptions = notes_on(judged.result);
@@ -86,8 +86,8 @@ void print_json(const sim::Trace& trace, const std::string& file,
     line["events"] = trace.records.size();
     line["observations"] = judged.observations;
     line["operations"] = judged.operations;
-    line["verdict"] = name_of(analysis::verdict_of(judged));
-    line["exit"] = exit_code(analysis::verdict_of(judged));
+    line["verdict"] = name_of(judged.result.verdict);
+    line["exit"] = exit_code(judged.result.verdict);
     line["verdict_of_run"] = trace.verdict;
     line["exemptions"] = exemptions_json(judged.result.exemptions);
     line["findings"] = scenarios::findings_json(judged.result.findings);
@@ -130,7 +130,7 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
         print_json(trace, file, *judged);
     else
         print_text(trace, file, *judged);
-    return analysis::verdict_of(*judged);
+    return judged->result.verdict;
 }
 
 }  // namespace whitewater::tools
