@@ -10,9 +10,7 @@
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/storm.hpp"
-#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/void_checks.hpp"
-#include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
 

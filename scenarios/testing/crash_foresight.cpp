@@ -1,7 +1,6 @@
 // Tries a run in a worker.
 #include "scenarios/testing/crash_foresight.hpp"
 
-#include "scenarios/language/print/print.hpp"
 #include "scenarios/shrink/draft.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/raft_under_test.hpp"

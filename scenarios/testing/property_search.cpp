@@ -19,7 +19,6 @@
 #include "scenarios/verdict/substance.hpp"
 #include "scenarios/verdict/tally.hpp"
 #include "sim/base/text.hpp"
-#include "sim/base/words.hpp"
 
 namespace whitewater::test::detail {
 

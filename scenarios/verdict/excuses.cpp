@@ -10,8 +10,6 @@
 //   8. Our limits are no evidence. A run that we cut short is undecided.
 #include "scenarios/verdict/excuses.hpp"
 
-#include <fmt/format.h>
-
 namespace whitewater::scenarios {
 
 namespace {

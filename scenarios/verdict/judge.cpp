@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "raft/invariants/safety/known.hpp"
-#include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/run_result.hpp"
 

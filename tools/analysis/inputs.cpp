@@ -16,7 +16,6 @@
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/input.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"

@@ -5,7 +5,6 @@
 
 #include "kv/cluster/convergence.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
-#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/faults/elect.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/findings/findings.hpp"

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "scenarios/run/conditions/conditions.hpp"
-#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/chaos/draw.hpp"

@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "kv/cluster/observers/forced_history.hpp"
 #include "raft/guest/bookkeeping/context.hpp"

@@ -11,7 +11,6 @@
 
 #include "raft/guest/own_state/request.hpp"
 #include "scenarios/language/features.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

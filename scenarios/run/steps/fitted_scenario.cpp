@@ -11,7 +11,6 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/steps/step_runner.hpp"
 

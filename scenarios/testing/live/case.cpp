@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "scenarios/language/hints/hints.hpp"
-#include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"

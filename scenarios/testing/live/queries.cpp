@@ -1,7 +1,6 @@
 // Answers a test's questions about the cluster, or skips the test if the adapter doesn't tell.
 #include <fmt/format.h>
 
-#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/testing/application/referee.hpp"
 #include "scenarios/testing/live/case.hpp"
 #include "scenarios/testing/raft_under_test.hpp"

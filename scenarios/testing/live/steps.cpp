@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/testing/live/case.hpp"
 

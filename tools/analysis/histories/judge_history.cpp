@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "tools/analysis/histories/doubts.hpp"
 

@@ -7,7 +7,6 @@
 
 #include "scenarios/host/library.hpp"
 #include "scenarios/host/load.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"

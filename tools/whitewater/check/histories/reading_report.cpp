@@ -9,7 +9,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
 
