@@ -1,22 +1,37 @@
-// Runs a campaign in a folder: logs each result, and saves and shrinks new failures.
+// A whole search in a folder: logs each result, and saves and shrinks new failures.
 #pragma once
 
-#include <string>
-
-#include "scenarios/campaign/summarize/summary.hpp"
+#include "scenarios/campaign/search.hpp"
 
 namespace whitewater::campaign {
 
-struct ExploreOptions {
-    SimulationOptions simulation{};
-    tools::DigestOptions digest{};
-    bool shrinks = true;
-    bool has_coverage = false;  // --coverage: count the situations, and a library's statements
-};
+class Explorer {
+  public:
+    struct Options {
+        bool shrinks = true;
+    };
+    // The references must outlive this object. REQUIRES: the folder is locked.
+    Explorer(const Runs& runs, CampaignFolder& folder, Listener& listener, Options options);
 
-// Runs the scenarios and seeds of `plan`, except the runs that the folder has already logged.
-// Prints the report and returns the exit code. REQUIRES: the folder is locked.
-int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
-               const ExploreOptions& options);
+    // Executes the runs that the folder hasn't logged, and returns the summary of all. If the time
+    // limit or Ctrl-C ends the search early, that has the command which resumes it. Returns errors
+    // if the folder can't be read.
+    Result<Digest> run();
+    // Completes the folder for that summary, and returns the exit code.
+    int finish(const Digest& digest);
+
+  private:
+    bool counts_statements() const;
+    workers::WorkerTask task() const;
+    void add_coverage(Digest& digest) const;
+
+    const Runs& runs_;
+    const SimulationOptions& options_ = runs_.options();
+    CampaignFolder& folder_;
+    Listener& listener_;
+    const SearchSource source_{runs_.plan(), folder_.path(), &runs_};
+    Pipeline pipeline_;
+    ResumableSearch search_{runs_, folder_, pipeline_, ResumableSearch::Shrinking::each_id};
+};
 
 }  // namespace whitewater::campaign

@@ -2,13 +2,16 @@
 #include "scenarios/campaign/pipeline.hpp"
 
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
+#include "scenarios/host/files.hpp"
+#include "scenarios/host/stopwatch.hpp"
 
 namespace whitewater::campaign {
 
 using scenarios::FailedRun;
 
-Pipeline::Pipeline(const Plan& plan, const RunSource& source, PipelineOptions options)
-    : source_(source), options_(std::move(options)), summary_(plan) {}
+Pipeline::Pipeline(const Plan& plan, const RunSource& source, Listener& listener,
+                   PipelineOptions options)
+    : source_(source), listener_(listener), options_(std::move(options)), summary_(plan) {}
 
 WorkerVariants::Setup Pipeline::setup_of_variants() {
     using enum WorkerVariants::Effort;
@@ -55,7 +58,7 @@ void Pipeline::save_progress() {
 
 void Pipeline::save_and_announce(const scenarios::RunResult* found) {
     for (const FailedRun& failed : store_.save_new(found)) {
-        store_.announce(failed);
+        listener_.on_failure(failed, summary_.plan());
         write_page();
     }
 }
@@ -93,13 +96,14 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
 void Pipeline::search_harm(std::vector<ListedFailure>& entries,
                            const std::function<bool()>& has_time) {
     constexpr Duration latest_start = seconds(30);
-    const tools::Stopwatch watch;
+    const host::Stopwatch watch;
     for (ListedFailure& entry : entries) {
         if (!has_time() || watch.elapsed() > latest_start) return;
-        if (!entry.fails() || entry.folder.empty() ||
+        Failure* const failure = store_.saved_in(entry.folder);
+        if (failure == nullptr || !entry.fails() ||
             !similar_upstream_bugs(summary_.plan().raft_name, entry).empty())
             continue;
-        if (store_.search_harm(entry.folder)) entry.harm = FailureFolder(entry.folder).harm_note();
+        if (failure->search_harm()) entry.harm = failure->folder().harm_note();
     }
 }
 
@@ -115,18 +119,20 @@ scenarios::RunList Pipeline::possibly_known_failures() const {
 }
 
 // To tell causes apart, the grouping needs a shrunk example of each, so the store saves and shrinks
-// one on demand. At last, each example gets its report.
+// one on demand. At last, each example gets its report, and its cause for `whitewater keep`.
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     classifier_.sample_upgrades(summary_.failed_runs());
-    line_.clear();
+    listener_.on_idle();
     // A shorter run makes a better example, but it needs a new folder, and time to be shrunk.
     const bool prefers_saved = options_.saving.has_fixed_folder_names || !has_time();
     std::vector<FoundCause> causes = causes_in(
         summary_, [&](const FailedRun& failed) { return store_.save_example(failed, has_time); },
         classifier_, prefers_saved ? ExamplePreference::saved : ExamplePreference::short_runs);
     for (const FoundCause& cause : causes) {
-        store_.add_report(cause.folder.path());
-        save_cause(cause);
+        if (Failure* example = store_.saved_in(cause.folder.path())) example->report();
+        if (cause.folder.is_complete())
+            host::write_or_notify(cause.folder.file(scenarios::cause_file), to_json(cause.cause),
+                                  listener_);
     }
     return causes;
 }
@@ -143,18 +149,16 @@ std::vector<FoundCause> Pipeline::find_saved_causes() {
 
 void Pipeline::write_page() {
     using enum Summary::Stage;
-    line_.clear();
-    if (options_.page) options_.page->write(summary_.page(summary_.digest(running), running));
+    if (options_.page)
+        options_.page->write(summary_.page(summary_.digest(running), running), listener_);
 }
 
-int Pipeline::finish(const Digest& digest, const tools::DigestOptions& options) {
+int Pipeline::finish(const Digest& digest) {
     store_.remove_unlisted(digest);
-    line_.clear();
-    options_.page->write(summary_.page(digest, Summary::Stage::ended));
-    options_.page->announce();
-    const int code = summary_.finish();
-    tools::publish(digest, options);
-    return code;
+    listener_.on_idle();
+    if (options_.page->write(summary_.page(digest, Summary::Stage::ended), listener_))
+        listener_.note("wrote {} (open it in a browser)", options_.page->path());
+    return summary_.finish(listener_);
 }
 
 }  // namespace whitewater::campaign

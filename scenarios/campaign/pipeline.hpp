@@ -1,7 +1,7 @@
 // Takes the runs of `run`, `explore`, `test`, or `merge` through the later stages of a campaign.
 //
-//     plan -> runs -> classify -> save and shrink -> summarize -> print
-//                     `--------------- this file -----------------'
+//     plan -> runs -> classify -> save and shrink -> summarize
+//                     `-------------- this file ------------'
 //
 // A command passes each run to count(), and in the end gets the summary from summarize().
 #pragma once
@@ -31,12 +31,13 @@ struct PipelineOptions {
 
 class Pipeline final : scenarios::FailureClassifier::Receiver {
   public:
-    // `plan` and `source` must outlive the pipeline.
-    Pipeline(const Plan& plan, const RunSource& source, PipelineOptions options);
+    // The references must outlive the pipeline.
+    Pipeline(const Plan& plan, const RunSource& source, Listener& listener,
+             PipelineOptions options);
 
     // Classifies the run's failures, and counts it. With a base, it may be counted only later.
     void count(RunRecord record);
-    // Saves the new failures of the counted runs, and prints a line for each. `found` is the result
+    // Saves the new failures of the counted runs, and tells the listener. `found` is the result
     // of the run that was counted last, or null if that run came from a log.
     void save_and_announce(const scenarios::RunResult* found);
     // Returns true if the test should start no further run.
@@ -51,8 +52,8 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     using Amendment =
         std::function<void(const std::vector<FoundCause>&, std::vector<ListedFailure>&)>;
     Digest summarize(const std::function<bool()>& has_time, const Amendment& amend = {});
-    // Writes the summary in each of its forms, including the page, and returns the exit code.
-    int finish(const Digest& digest, const tools::DigestOptions& options);
+    // Removes the folders that `digest` doesn't name, writes the page, and returns the exit code.
+    int finish(const Digest& digest);
     // Writes the page of the unfinished campaign.
     void write_page();
 
@@ -60,7 +61,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     scenarios::FailureClassifier& classifier() { return classifier_; }
     FailureStore& store() { return store_; }
     Summary& summary() { return summary_; }
-    tools::ProgressLine& line() { return line_; }
+    Listener& listener() { return listener_; }
 
   private:
     WorkerVariants::Setup setup_of_variants();
@@ -73,12 +74,13 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     scenarios::RunList possibly_known_failures() const;
 
     const RunSource& source_;
+    Listener& listener_;
     PipelineOptions options_;
-    tools::ProgressLine line_;
     Summary summary_;
-    WorkerVariants variants_{setup_of_variants(), line_};
+    WorkerVariants variants_{setup_of_variants(), listener_};
     scenarios::FailureClassifier classifier_{variants_};
-    FailureStore store_{{source_, classifier_, summary_, options_.page, line_}, options_.saving};
+    FailureStore store_{
+        {source_, classifier_, summary_, options_.page, listener_, options_.saving}};
     std::map<std::uint64_t, RunRecord> unclassified_;  // by their numbers
     std::uint64_t runs_ = 0;
 };

@@ -2,14 +2,11 @@
 #include "scenarios/campaign/search.hpp"
 
 #include "scenarios/campaign/runs/engine.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
 namespace {
 
-// A terminal has one live line. A log gets a new line from time to time.
-constexpr Duration log_interval = seconds(30);
 constexpr Duration page_interval = seconds(5);
 
 // Shrinking a failure takes as long as thousands of runs, and a library often fails in several
@@ -24,40 +21,39 @@ constexpr Duration shrink_grace_period = seconds(20);
 
 // Counts the runs that the folder has logged, saves their failures, and then executes the rest of
 // the plan. So a resumed search ends like one that never stopped. The workers get positions in
-// the plan in place of seeds. Returns an exit code only if the folder can't be read.
-std::optional<int> ResumableSearch::run(const workers::WorkerTask& task, Observer observe) {
+// the plan in place of seeds.
+Result<void> ResumableSearch::run(const workers::WorkerTask& task, Observer observe) {
     observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
-    if (!earlier) return tools::report_errors(earlier.errors());
+    if (!earlier) return earlier.errors();
     folder_.begin(plan_);
     at_start_ = progress_ = *earlier;
     pipeline_.save_and_announce(nullptr);
     if (is_complete()) shrink_while([this] { return !options_.is_interrupted(); });
     watch_ = {};  // finishing the earlier failures doesn't count toward the time of --for
-    if (is_complete() || options_.is_interrupted()) return std::nullopt;
+    if (is_complete() || options_.is_interrupted()) return {};
 
-    tools::print_err("exploring from seed {}{}; the results go to {}\n",
-                     plan_.at(progress_.runs).seed,
-                     plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
+    pipeline_.listener().on_search(plan_, plan_.at(progress_.runs).seed, folder_.path());
     pipeline_.write_page();
+    since_page_ = {};
     CampaignRequest request{{{0, progress_.runs, plan_.size() - 1}},
                             task,
                             [this](const RunId& run) { return runs_.scenario(run); },
                             [this](const RunId& run, const ScenarioAnswer& answer) {
                                 return take(run, answer) ? AfterRun::run : AfterRun::nothing;
                             },
-                            [this](const Activity&) { show_progress(); },
+                            [this](const Activity&) { report_progress(); },
                             [this](RunId position) { return plan_.at(position.seed); }};
     request.reach = runs_.reach;
     request.is_listed_bug = [this](const scenarios::FailedRun& failed) {
         return pipeline_.classifier().listed_bugs().fits(failed.pattern);
     };
     if (shrinking_ == Shrinking::none) request.slow_run_after = std::chrono::minutes(1);
-    run_campaign(request, options_, pipeline_.summary().times());
+    run_campaign(request, options_, pipeline_.summary().times(), pipeline_.listener());
     shrink_while([this] { return has_time_to_shrink(); });
-    pipeline_.line().clear();
-    return std::nullopt;
+    pipeline_.listener().on_idle();
+    return {};
 }
 
 // Only the failures of a program take so long to shrink that --for has to limit their number.
@@ -89,44 +85,34 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
     if (elapsed() >= head_start_of_search && !is_complete()) {
-        pipeline_.store().add_reports();
+        pipeline_.store().report_all();
         shrink_while([this] { return has_time_to_shrink(); });
     }
-    show_progress();
+    report_progress();
     return !is_complete() && !options_.is_interrupted();
 }
 
 void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
-    while (shrinking_ == Shrinking::each_id && pipeline_.store().unshrunk() > 0 && has_time()) {
-        pipeline_.store().shrink_most_severe();
-        pipeline_.write_page();
-    }
-    if (!is_complete()) pipeline_.store().print_shrunk();
+    if (shrinking_ == Shrinking::none) return;
+    while (has_time() && pipeline_.store().shrink_most_urgent()) pipeline_.write_page();
 }
 
-// Rewrites the campaign's page from time to time, and shows the progress: as a live line on a
-// terminal, and otherwise as an occasional line. The search ends with its time or its seeds, so the
-// larger of the two shares counts.
-void ResumableSearch::show_progress() {
-    const Duration passed = watch_.elapsed();
-    if (passed >= last_page_ + page_interval) {
+// Rewrites the campaign's page from time to time, and tells the listener the progress. The search
+// ends with its time or its seeds, so the larger of the two shares counts.
+void ResumableSearch::report_progress() {
+    using host::fraction_of;
+    if (since_page_.elapsed() >= page_interval) {
         pipeline_.write_page();
-        last_page_ = watch_.elapsed();
+        since_page_ = {};
     }
-    if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
-    last_log_line_ = passed;
-    const double share_of_time =
-        plan_.lasting ? tools::fraction_of(elapsed().us, plan_.lasting->us) : 0;
+    const Duration passed = watch_.elapsed();
+    const Duration total = at_start_.elapsed + passed;
+    const double share_of_time = plan_.lasting ? fraction_of(total.us, plan_.lasting->us) : 0;
     const double done =
-        std::min(std::max(share_of_time, tools::fraction_of(progress_.runs, plan_.size())), 1.0);
+        std::min(std::max(share_of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
     // The speed counts only this process's runs. The added microsecond avoids a division by zero.
-    const std::string speed = fmt::format(
-        "{:.0f} runs/s", 1e6 * tools::fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
-    const Summary& summary = pipeline_.summary();
-    if (is_on_terminal_)
-        pipeline_.line().show({elapsed(), done, progress_.runs, summary.total().failed, speed});
-    else
-        tools::print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
+    const double speed = 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1);
+    pipeline_.listener().on_progress({total, done, progress_.runs, speed}, pipeline_.summary());
 }
 
 }  // namespace whitewater::campaign

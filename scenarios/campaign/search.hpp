@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 
 #include "scenarios/campaign/pipeline.hpp"
 #include "scenarios/campaign/runs/situations.hpp"
+#include "scenarios/host/stopwatch.hpp"
 
 namespace whitewater::campaign {
 
@@ -25,9 +25,9 @@ class ResumableSearch {
 
     // Counts the results that the folder has already logged, and executes the remaining runs.
     // `task` is Runs::task(), or a wrapper of it. `observe` sees each run before the pipeline does.
-    // Returns an exit code if the folder can't be read.
+    // Returns errors if the folder can't be read.
     using Observer = std::function<void(const RunRecord&)>;
-    std::optional<int> run(const workers::WorkerTask& task, Observer observe = {});
+    Result<void> run(const workers::WorkerTask& task, Observer observe = {});
 
     bool is_complete() const { return progress_.is_complete(plan_) || pipeline_.has_failed_fast(); }
     bool has_time_to_shrink() const;
@@ -38,7 +38,7 @@ class ResumableSearch {
     void count(RunRecord& record);
     bool take(const RunId& run, const ScenarioAnswer& answer);
     void shrink_while(const std::function<bool()>& has_time);
-    void show_progress();
+    void report_progress();
 
     const Runs& runs_;
     const Plan& plan_ = runs_.plan();
@@ -50,10 +50,8 @@ class ResumableSearch {
     SituationGrowth situations_;
     ShardProgress progress_;
     ShardProgress at_start_;
-    tools::Stopwatch watch_;
-    Duration last_log_line_;  // when progress was last printed, by `watch_`
-    Duration last_page_;
-    bool is_on_terminal_ = tools::ProgressLine::is_visible();
+    host::Stopwatch watch_;
+    host::Stopwatch since_page_;
 };
 
 }  // namespace whitewater::campaign

@@ -45,4 +45,22 @@ std::string replay_page(ByteView trace, const scenarios::ReplayReport& report) {
     return page;
 }
 
+scenarios::ReplayReport replay_report_of(const sim::Trace& trace,
+                                         const scenarios::RunResult& result,
+                                         const explain::Explanation& explanation,
+                                         const std::string& reproduction) {
+    scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
+    report.verdict = result.verdict;
+    report.reproduction = reproduction;
+    return report;
+}
+
+void note_refuted_steps(const explain::Explanation& explanation, host::Notifier& notifier) {
+    for (const std::string& wrong : explanation.refuted)
+        notifier.note(
+            "This is a bug in Whitewater, please report it. The explanation leaves out a step "
+            "because {}",
+            wrong);
+}
+
 }  // namespace whitewater::campaign

@@ -13,8 +13,8 @@
 #include "scenarios/campaign/runs/records.hpp"
 #include "scenarios/host/file_calls.hpp"
 #include "scenarios/host/file_writer.hpp"
+#include "scenarios/host/files.hpp"
 #include "scenarios/host/outputs.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -95,7 +95,7 @@ std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& time
 }
 
 void CampaignFolder::write_times(const std::vector<Duration>& times) const {
-    tools::write_output(file(times_name), to_json(times));
+    host::write_or_notify(file(times_name), to_json(times), *notifier_);
 }
 
 Result<ShardProgress> CampaignFolder::read_results(
@@ -132,26 +132,25 @@ std::vector<Diagnostic> CampaignFolder::foreign_file_errors() const {
 }
 
 // Workers don't inherit this kind of lock, so it ends with the main process.
-std::optional<int> CampaignFolder::lock() {
-    if (const auto errors = foreign_file_errors(); !errors.empty())
-        return tools::report_errors(errors);
+Result<void> CampaignFolder::lock(host::Notifier& notifier) {
+    notifier_ = &notifier;
+    if (auto errors = foreign_file_errors(); !errors.empty()) return errors;
     const bool was_used = has(".lock");
     std::error_code problem;
     fs::create_directories(path_, problem);
     if (problem == std::errc::not_a_directory || problem == std::errc::invalid_argument)
-        return tools::report_errors(
-            {about(path_, "cannot create this folder: " + problem.message())});
+        return about(path_, "cannot create this folder: " + problem.message());
     if (!problem) lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
     if (lock_ < 0) {
         const std::string reason = problem ? problem.message() : std::strerror(errno);
-        tools::print_unwritten(fmt::format("cannot write to {}: {}", path_, reason));
-        return 0;  // the lost output sets the exit code
+        notifier_->on_lost_file(fmt::format("cannot write to {}: {}", path_, reason));
+        return {};
     }
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
-        return tools::report_errors({about(path_, "another search is running in this folder")});
+        return about(path_, "another search is running in this folder");
     if (was_used) host::remove_abandoned_files(path_);
-    return std::nullopt;
+    return {};
 }
 
 void CampaignFolder::forget(const char* name) const {
@@ -160,7 +159,7 @@ void CampaignFolder::forget(const char* name) const {
 }
 
 void CampaignFolder::begin(const Plan& plan) {
-    if (!tools::write_output(file(plan_name_), to_json(plan))) return;
+    if (!host::write_or_notify(file(plan_name_), to_json(plan), *notifier_)) return;
     log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (log_ < 0 || ::ftruncate(log_, static_cast<off_t>(log_size_)) != 0) abandon_log();
 }
@@ -179,7 +178,7 @@ void CampaignFolder::append(const RunRecord& record) {
 // A later line may fit on the disk again, but --resume would then find a gap in the log.
 void CampaignFolder::abandon_log() {
     const char* reason = std::strerror(errno);
-    tools::print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
+    notifier_->on_lost_file(fmt::format("cannot write {}: {}", file(log_name_), reason));
     if (log_ >= 0) ::close(std::exchange(log_, -1));
 }
 

@@ -62,15 +62,17 @@ class CampaignFolder {
     // Takes from the saved plan whatever `plan` leaves out. Returns an error if the rest differs.
     std::vector<Diagnostic> complete(Plan& plan) const;
     std::vector<Diagnostic> add_times_to(std::vector<Duration>& times) const;
-    void write_times(const std::vector<Duration>& times) const;
+    void write_times(const std::vector<Duration>& times) const;  // REQUIRES: is_locked()
     // Passes on each result. Ignores an incomplete last line.
     Result<ShardProgress> read_results(const Plan& plan,
                                        const std::function<void(const RunRecord&)>& next);
 
     // Creates the folder if necessary, and keeps other campaigns out until this process ends.
-    // If that fails, or if a campaign would replace a foreign file there, it prints why, and
-    // returns the command's result for final_exit_code().
-    std::optional<int> lock();
+    // Returns errors if another one is running, or if a campaign would replace a foreign file.
+    // `notifier` gets each file that can't be written, and must outlive the folder. If the lock is
+    // such a file, is_locked() stays false.
+    Result<void> lock(host::Notifier& notifier);
+    bool is_locked() const { return lock_ >= 0; }
     // These remove that file. REQUIRES: lock() has succeeded.
     void forget_plan() const { forget(plan_name_); }
     void forget_results() const { forget(log_name_); }
@@ -92,6 +94,7 @@ class CampaignFolder {
     std::string path_;
     const char* plan_name_;
     const char* log_name_;
+    host::Notifier* notifier_ = nullptr;
     int lock_ = -1;
     int log_ = -1;
     std::size_t log_size_ = 0;  // of its complete lines, when they were read

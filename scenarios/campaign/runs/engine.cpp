@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "scenarios/campaign/runs/scenario_task.hpp"
+#include "scenarios/host/stopwatch.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::campaign {
 
@@ -33,25 +33,22 @@ void blame_exit_on_interrupt(scenarios::RunResult& result) {
                                                "interrupted when the Raft's program ended")};
 }
 
-// Prints a line about a run, in place of the progress line.
-void print_about_run(const CampaignRequest& campaign, const RunId& run, const std::string& text) {
-    if (tools::ProgressLine::is_visible()) tools::print_err_bytes("\r\033[K");
-    tools::print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
-}
-
-void report_slow_seed(const CampaignRequest& campaign, const workers::SlowSeed& slow) {
+void note_slow_seed(const CampaignRequest& campaign, const workers::SlowSeed& slow,
+                    host::Notifier& notifier) {
     if (slow.running < campaign.slow_run_after) return;
-    print_about_run(
-        campaign, campaign.run_of({slow.seed, slow.scenario}),
-        fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
-                    slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
+    const RunId run = campaign.run_of({slow.seed, slow.scenario});
+    notifier.note(
+        "seed {} of {} is slow: still running after {} s, at {} of simulated time, {} events",
+        run.seed, campaign.scenario_of(run).source.file, slow.running.count(),
+        to_text(slow.activity.now), slow.activity.steps);
 }
 
-// Prints what an adapter in a shared object has printed, because people debug it that way. The
+// Passes on what an adapter in a shared object has printed, because people debug it that way. The
 // output of a separate program is only stored with its failures.
-void pass_on_output(const workers::Outcome& outcome, const scenarios::RaftUnderTest& raft) {
+void pass_on_output(const workers::Outcome& outcome, const scenarios::RaftUnderTest& raft,
+                    host::Notifier& notifier) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
-    if (!output.empty() && !raft.is_program) tools::print_err_bytes(output);
+    if (!output.empty() && !raft.is_program) notifier.on_output(output);
 }
 
 // Returns the answer for a run that killed its worker. The findings before the crash were lost with
@@ -93,13 +90,14 @@ unsigned workers_worth_starting(const std::vector<workers::SeedRange>& work) {
 
 // Returns the pool for the campaign's runs. It uses the persistent workers, if the options have
 // any.
-workers::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
+workers::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options,
+                      host::Notifier& notifier) {
     workers::PoolOptions pool_options{.jobs = options.jobs,
                                       .reuses_workers = options.guest == nullptr,
                                       .is_interrupted = options.is_interrupted,
                                       .report = campaign.show_progress,
-                                      .report_slow = [&campaign](const workers::SlowSeed& slow) {
-                                          report_slow_seed(campaign, slow);
+                                      .report_slow = [&](const workers::SlowSeed& slow) {
+                                          note_slow_seed(campaign, slow, notifier);
                                       }};
     if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, pool_options};
     options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
@@ -114,22 +112,23 @@ workers::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& 
 // recover the findings before a crash, and to confirm a new failure in a process of its own.
 // workers/worker.hpp explains how the seeds get to the workers.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
-                  std::vector<Duration>& times) {
-    workers::Pool pool = pool_of(campaign, options);
+                  std::vector<Duration>& times, host::Notifier& notifier) {
+    workers::Pool pool = pool_of(campaign, options, notifier);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
     for (AfterRun next = AfterRun::run; next != AfterRun::nothing;) {
-        const tools::Stopwatch waited;
+        const host::Stopwatch waited;
         std::optional<workers::Outcome> outcome = pool.next();
         if (!outcome) return;
         if (was_killed_from_outside(*outcome))
             outcome = workers::outcome_alone(
                 campaign.task, {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
-        pass_on_output(*outcome, options.raft());
+        pass_on_output(*outcome, options.raft(), notifier);
         // With `has_slept`, the pool has already repeated the seed, and this is the second try.
         if (outcome->has_slept && !outcome->death)
-            print_about_run(campaign, run, "slept for seconds, but not when it was rerun");
+            notifier.note("seed {} of {} slept for seconds, but not when it was rerun", run.seed,
+                          campaign.scenario_of(run).source.file);
         ScenarioAnswer answer =
             outcome->death
                 ? answer_up_to_death(campaign.scenario_of(run), *outcome, options, campaign.reach)

@@ -40,6 +40,6 @@ struct CampaignRequest {
 // repeated in a new process, to see that it doesn't depend on earlier runs. `times` has an element
 // for each scenario, and gets the real time that its runs took.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
-                  std::vector<Duration>& times);
+                  std::vector<Duration>& times, host::Notifier& notifier);
 
 }  // namespace whitewater::campaign

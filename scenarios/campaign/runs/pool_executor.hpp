@@ -24,8 +24,6 @@ scenarios::RunResult result_in_new_process(const scenarios::Scenario& scenario,
 // Returns nullopt if the recording has outlasted Ctrl-C for too long.
 std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options);
-// Prints RecordedRun::recording_error for a command without a summary, and returns the exit code.
-int report_internal_error(const scenarios::Finding& error);
 
 // The limits on an executor's work. Only `time` depends on the machine.
 struct WorkLimits {

@@ -17,7 +17,6 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -147,11 +146,6 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
     if (binary.empty() && host::is_grace_over()) return std::nullopt;
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
-}
-
-int report_internal_error(const Finding& error) {
-    tools::print_err("internal error: {}\n", printable(error.sentence));
-    return exit_code(error.verdict);
 }
 
 }  // namespace whitewater::campaign

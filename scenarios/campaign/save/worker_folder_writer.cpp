@@ -8,17 +8,15 @@
 #include "scenarios/campaign/pages/replay_page.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/fault_experiments.hpp"
-#include "scenarios/campaign/save/run_files.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
+#include "scenarios/host/stopwatch.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "sim/base/words.hpp"
-#include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::campaign {
 
@@ -46,19 +44,12 @@ WorkLimits limits_for(const SimulationOptions& options,
 constexpr std::uint64_t brief_harm_divisor = 10;
 constexpr std::chrono::seconds time_of_a_brief_stage{15};
 
-// Returns a function that shows `stage` with the time that it has used. A log has no live line, so
-// it gets a new one from time to time. `stage` and `progress` must outlive the function.
-std::function<void()> stage_reporter(const std::string& stage, tools::ProgressLine& progress,
-                                     std::chrono::seconds time = time_of_a_stage) {
-    static constexpr Duration interval = seconds(20);
-    return [&stage, &progress, time, watch = tools::Stopwatch(), next = interval]() mutable {
-        const Duration used = watch.elapsed();
-        const std::string text =
-            fmt::format("{} ({}s of at most {}s)", stage, used.us / 1'000'000, time.count());
-        progress.show(text);
-        if (used < next) return;
-        next = used + interval;
-        if (!tools::ProgressLine::is_visible()) tools::print_err("{}\n", text);
+// Returns a function that tells the listener of `stage`, and of the time that it has used. Both
+// must outlive the function.
+std::function<void()> stage_reporter(const std::string& stage, Listener& listener,
+                                     std::chrono::seconds time) {
+    return [&stage, &listener, time, watch = host::Stopwatch()] {
+        listener.on_task({stage, watch.elapsed(), seconds(time.count())});
     };
 }
 
@@ -89,16 +80,15 @@ void add_first_difference(const FirstDifference& difference,
 
 }  // namespace
 
-WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options,
-                                       tools::ProgressLine& progress)
-    : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
+WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, Listener& listener)
+    : FolderWriter(finder_of(options)), options_(options), listener_(listener) {}
 
 std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
                                                  scenarios::Shrinker::Guard guard,
                                                  std::chrono::seconds time,
                                                  const scenarios::Shrinker::Report& report) {
     std::string line = "shrinking";
-    PoolExecutor executor(options_, stage_reporter(line, progress_, time),
+    PoolExecutor executor(options_, stage_reporter(line, listener_, time),
                           limits_for(options_, time));
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
@@ -117,17 +107,16 @@ void WorkerFolderWriter::announce_if_short(const FailureFolder& folder, const Sh
     if (is_long && shortening_ == Shortening::not_begun) shortening_ = Shortening::is_long;
     if (is_long || shortening_ != Shortening::is_long) return;
     shortening_ = Shortening::is_announced;
-    progress_.clear();
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (tools::write_output(file, text_of(best)))
-        tools::print_err("down to {}, and still polishing: {}\n", counted(steps, "step"), file);
+    if (host::write_or_notify(file, text_of(best), listener_))
+        listener_.note("down to {}, and still polishing: {}", counted(steps, "step"), file);
 }
 
 bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& shrunk) {
     if (!options_.is_interrupted() && add(folder, shrunk)) return true;
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (options_.is_interrupted() && tools::write_output(file, text_of(shrunk)))
-        tools::print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+    if (options_.is_interrupted() && host::write_or_notify(file, text_of(shrunk), listener_))
+        listener_.note("shrinking was interrupted; the shortest scenario so far is {}", file);
     return false;
 }
 
@@ -142,43 +131,36 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
         question.missing = options_.guest->raft().as_in(found).unsupported_features();
     SimulationOptions with_rule_known = options_;
     with_rule_known.saved.known.insert(question.word);
-    progress_.clear();
     const bool is_brief = effort == HarmEffort::brief;
     const std::chrono::seconds time = is_brief ? time_of_a_brief_stage : time_of_a_stage;
     WorkLimits limits = limits_for(options_, time);
     if (is_brief) {
         question.most_runs /= brief_harm_divisor;
         limits.events /= brief_harm_divisor;
-        tools::print_err("searching briefly for harm that {} leads to\n", shrunk.finding.id);
-    } else {
-        tools::print_err(
-            "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
-            "  Ctrl-C stops here\n",
-            std::chrono::duration_cast<std::chrono::minutes>(time).count());
     }
     std::string stage = "searching for harm";
-    PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_, time), limits);
+    PoolExecutor searcher(with_rule_known, stage_reporter(stage, listener_, time), limits);
     scenarios::HarmSearchResult answer = search_harm(question, searcher);
     if (answer.harm) {
         stage = "found harm; shrinking " + answer.harm->finding.id;
-        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, progress_, time),
+        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, listener_, time),
                               limits_for(options_, time));
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
-    progress_.clear();
+    listener_.on_idle();
     // An interrupted search must not be saved, or the folder would claim that there is no harm.
     if (!options_.is_interrupted() && add(folder, shrunk, answer)) return true;
     if (options_.is_interrupted())
-        tools::print_err(
+        listener_.note(
             "the search for harm was interrupted after {}; to restart it, run\n"
-            "  whitewater shrink {}\n",
+            "  whitewater shrink {}",
             counted(answer.runs, "run"), shell_word(folder.path()) + options_.raft_option);
     return false;
 }
 
 bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
     // A report without its explanation would pass for a finished one, also with --resume.
-    return !is_cut_short_ && tools::write_output(file, content);
+    return !is_cut_short_ && host::write_or_notify(file, content, listener_);
 }
 
 std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
@@ -194,9 +176,8 @@ Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
     if (run.recording_error) recording_error_ = run.recording_error;
     if (trace) return std::move(*trace);
     is_cut_short_ = true;
-    progress_.clear();
-    tools::print_err("stopped before the report of {}; to explain that run, replay its folder\n",
-                     run.scenario.source.file);
+    listener_.note("stopped before the report of {}; to explain that run, replay its folder",
+                   run.scenario.source.file);
     return {};
 }
 
@@ -209,7 +190,7 @@ void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::
 
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                                         const std::string& command) {
-    tools::report_refuted_steps(run.explanation);
+    note_refuted_steps(run.explanation, listener_);
     explain::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
@@ -223,9 +204,9 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
     const Result<Bytes> bytes = host::read_file(earlier);
-    if (!bytes) tools::print_unwritten(to_text(bytes.errors().front()));
-    if (!bytes || !tools::write_output(copy, as_text(*bytes))) return false;
-    tools::print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
+    if (!bytes) listener_.on_lost_file(to_text(bytes.errors().front()));
+    if (!bytes || !host::write_or_notify(copy, as_text(*bytes), listener_)) return false;
+    listener_.note("kept the earlier {} as {}", failure_files::shrunk, copy);
     return true;
 }
 

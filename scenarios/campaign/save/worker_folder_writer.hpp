@@ -1,13 +1,13 @@
-// Writes a failure's folder for the command line. All runs that this takes happen in worker
+// Writes a failure's folder for a campaign. All runs that this takes happen in worker
 // processes, so a Raft that crashes doesn't end Whitewater.
 #pragma once
 
 #include <chrono>
 
+#include "scenarios/campaign/events/listener.hpp"
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/campaign/save/first_difference.hpp"
 #include "scenarios/report/folder_writer.hpp"
-#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::campaign {
 
@@ -19,7 +19,7 @@ enum class HarmEffort : std::uint8_t { brief, thorough };
 class WorkerFolderWriter final : public scenarios::FolderWriter {
   public:
     // Both arguments must outlive this object.
-    WorkerFolderWriter(const SimulationOptions& options, tools::ProgressLine& progress);
+    WorkerFolderWriter(const SimulationOptions& options, Listener& listener);
 
     // Shrinks the failure within limits of runs and time. Returns nullopt if the scenario doesn't
     // fail again. `report` sees each improvement, and may be empty.
@@ -54,7 +54,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     bool keep(const std::string& earlier, const std::string& copy) override;
 
     const SimulationOptions& options_;
-    tools::ProgressLine& progress_;
+    Listener& listener_;
     // Where the old and the changed version first differ in the run that was recorded last.
     std::optional<FirstDifference> difference_;
     std::optional<scenarios::Finding> recording_error_;

@@ -10,7 +10,6 @@
 #include "scenarios/host/load.hpp"
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -113,11 +112,6 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     for (auto&& [found, its_later] : std::views::zip(causes, later))
         for (const FailedRun* failed : its_later) found.cause.later.merge(ids_of(*failed));
     return causes;
-}
-
-void save_cause(const FoundCause& found) {
-    if (found.folder.is_complete())
-        tools::write_output(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
 void add_other_ids(std::set<std::string> ids, ListedFailure& entry) {

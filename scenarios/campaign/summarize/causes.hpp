@@ -37,9 +37,6 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
 std::optional<scenarios::Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                                          const std::optional<std::string>& symptom);
 
-// Writes the cause into its example's folder, where `whitewater keep` reads it.
-void save_cause(const FoundCause& found);
-
 // Returns one entry of the printed summary for each cause.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary);

@@ -16,7 +16,6 @@
 #include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/run/observers/feature_watch.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -37,7 +36,7 @@ std::string path_relative_to_page(const std::string& page, const std::string& fi
 // Returns what the page shows of a failure's folder: the explanation, the shrunk scenario, and
 // links to its files. The page is rewritten often, so each folder is read only once.
 const FailureDetails& PageFile::details_in(const std::string& folder) {
-    // When a folder gets its report or is shrunk, the store calls forget(), so it is read again.
+    // When a folder gets its report or is shrunk, its Failure calls forget(), so it is read again.
     const auto [found, is_new] = details_by_folder_.try_emplace(folder);
     FailureDetails& details = found->second;
     if (!is_new) return details;
@@ -71,13 +70,10 @@ std::string PageFile::try_to_write(const CampaignPage& page) {
     return file.commit();
 }
 
-void PageFile::write(const CampaignPage& page) {
+bool PageFile::write(const CampaignPage& page, host::Notifier& notifier) {
     const std::string before = std::exchange(problem_, try_to_write(page));
-    if (!problem_.empty() && problem_ != before) tools::print_unwritten(problem_);
-}
-
-void PageFile::announce() const {
-    if (problem_.empty()) tools::print_err("wrote {} (open it in a browser)\n", path_);
+    if (!problem_.empty() && problem_ != before) notifier.on_lost_file(problem_);
+    return problem_.empty();
 }
 
 // Collects what the page of a campaign says from its summary.

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "scenarios/campaign/pages/campaign_page.hpp"
+#include "scenarios/host/notifier.hpp"
 
 namespace whitewater::campaign {
 
@@ -12,12 +13,11 @@ class PageFile {
   public:
     explicit PageFile(std::string path) : path_(std::move(path)) {}
 
-    // Replaces the file in one step. The first failure is reported on standard error. The folder
-    // of a failure is read only once, until forget().
-    void write(const CampaignPage& page);
+    const std::string& path() const { return path_; }
+    // Replaces the file in one step, and returns false if that fails. The notifier gets the same
+    // reason only once. The folder of a failure is read only once, until forget().
+    bool write(const CampaignPage& page, host::Notifier& notifier);
     void forget(const std::string& folder) { details_by_folder_.erase(folder); }
-    // Says on standard error where the page is, if the last write() succeeded.
-    void announce() const;
 
   private:
     std::string try_to_write(const CampaignPage& page);

@@ -10,7 +10,6 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/substance.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::campaign {
 
@@ -199,7 +198,7 @@ Verdict Summary::verdict() const {
 }
 
 // A value of --known that matched nothing is a typo, or its bug is gone.
-int Summary::finish() const {
+int Summary::finish(host::Notifier& notifier) const {
     // A value may match no single run, but a finding about all runs, such as an exceeded budget.
     const std::set<std::string> excused = judge_whole_campaign().known_words();
     const std::vector<std::string_view> checks(raft::check_names().begin(),
@@ -215,7 +214,7 @@ int Summary::finish() const {
         if (hint.empty() && !raft::check_named(raft::check_in(word)))
             hint = scenarios::did_you_mean(raft::check_in(word), checks);
     }
-    if (!unused.empty()) tools::print_err("no run had the known failure {}{}\n", unused, hint);
+    if (!unused.empty()) notifier.note("no run had the known failure {}{}", unused, hint);
     return exit_code(verdict());
 }
 

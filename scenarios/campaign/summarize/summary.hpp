@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/campaign/runs/campaign_folder.hpp"
@@ -11,7 +12,6 @@
 #include "scenarios/triage/bug_list.hpp"
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "tools/whitewater/summary/digest_output.hpp"
 
 namespace whitewater::campaign {
 
@@ -41,15 +41,16 @@ class Summary {
     void add_verdict(const scenarios::FailedRun& failed, const scenarios::UpgradeVerdict& verdict) {
         upgrades_[{failed.run, failed.finding.id}] = verdict;
     }
-    std::vector<Diagnostic> add_times_of(const CampaignFolder& folder) {
-        return folder.add_times_to(times_);
-    }
     // Notes that no run of the scenario has broken what its `must` line names.
     void add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
                                 const std::string& command);
     // Notes a reason why the campaign as a whole doesn't pass.
     void add_problem(const scenarios::Finding& finding) {
         other_problems_.push_back({.finding = finding});
+    }
+    // One crash of the recording usually hits every report, so only the first is listed.
+    void add_recording_error(const scenarios::Finding& error) {
+        if (!std::exchange(has_recording_error_, true)) add_problem(error);
     }
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
@@ -95,7 +96,7 @@ class Summary {
     // Returns the page with the findings of `digest`, and with what the runs have exercised.
     CampaignPage page(const Digest& digest, Stage stage) const;
     // Warns of each value of --known that matched nothing, and returns the exit code.
-    int finish() const;
+    int finish(host::Notifier& notifier) const;
 
   private:
     struct BudgetTotals : scenarios::BudgetSum {
@@ -150,6 +151,7 @@ class Summary {
     scenarios::FailedRuns kept_runs_;  // the project already has their causes and examples
     std::optional<std::vector<ListedFailure>> causes_;
     std::vector<ListedFailure> other_problems_;
+    bool has_recording_error_ = false;
     std::optional<scenarios::Finding> missing_runs_;
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
@@ -165,8 +167,5 @@ class Summary {
 std::string ended_by_known_text(const scenarios::Tally& tally);
 // Returns "hashicorp/raft 1.7.3, 6a3c580e: random scenarios, seeds 1..40".
 std::string title_of_plan(const Plan& plan);
-
-// Reports that the guest can run none of the scenarios, and returns the exit code.
-int report_nothing_applicable(const SimulationOptions& options, const tools::DigestOptions& digest);
 
 }  // namespace whitewater::campaign

@@ -328,13 +328,6 @@ Digest Summary::without_printed(Digest digest) const {
     return digest;
 }
 
-int report_nothing_applicable(const SimulationOptions& options,
-                              const tools::DigestOptions& digest) {
-    const Plan plan = plan_of(options, {});
-    tools::publish(Summary(plan).digest(), digest);
-    return Summary(plan).finish();
-}
-
 // Chooses which of the features that no run has tried a summary names.
 
 // Returns true if the summary should name every feature that no run has tried. A search should try

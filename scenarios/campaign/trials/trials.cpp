@@ -189,8 +189,8 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
 
 // Chooses the Raft and the budget for each variant.
 
-WorkerVariants::WorkerVariants(Setup setup, tools::ProgressLine& line)
-    : setup_(std::move(setup)), line_(line) {}
+WorkerVariants::WorkerVariants(Setup setup, Listener& listener)
+    : setup_(std::move(setup)), listener_(listener) {}
 
 std::optional<scenarios::BaseVariants> WorkerVariants::for_base() {
     return compare_with(setup_.options.base);
@@ -215,15 +215,15 @@ std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(
     if (!mixes_versions(original.scenario)) return std::nullopt;
 
     const std::string progress = "trying each version alone: " + failed.finding.id;
-    // With a whole server, that can take minutes, and a log has no progress line.
-    if (setup_.effort == Effort::thorough && !tools::ProgressLine::is_visible() &&
+    // With a whole server, that can take minutes.
+    if (setup_.effort == Effort::thorough &&
         announced_.emplace(failed.run, failed.finding.id).second)
-        tools::print_err("{}\n", progress);
+        listener_.on_slow_task(progress);
     const rafts::Guest& guest = *original.options.guest;
     const auto trials_with = [&](rafts::Guest::Versions versions) {
         return std::make_unique<Trials>(
             guest.running(versions), [original](const RunId&) { return OriginalRun(original); },
-            original.options, [this, progress] { line_.show(progress); });
+            original.options, [this, progress] { listener_.on_task({progress}); });
     };
     return scenarios::UpgradeVariants{trials_with(rafts::Guest::Versions::both),
                                       trials_with(rafts::Guest::Versions::only_old),
@@ -240,7 +240,7 @@ void WorkerVariants::end_workers() {
 // Gives a single failure a classifier of its own.
 
 std::optional<scenarios::Shrunk> shrink_alone(
-    const FailureToShrink& failure, tools::ProgressLine& progress,
+    const FailureToShrink& failure, Listener& listener,
     const scenarios::FailureClassifier::Shrink& shrink_with) {
     if (!mixes_versions(failure.scenario)) return shrink_with({});
     const std::vector<scenarios::FailedRun> failures =
@@ -251,7 +251,7 @@ std::optional<scenarios::Shrunk> shrink_alone(
     const auto original_of = [&](const RunId&) {
         return OriginalRun{failure.scenario, failure.options};
     };
-    WorkerVariants variants({original_of, failure.options}, progress);
+    WorkerVariants variants({original_of, failure.options}, listener);
     scenarios::FailureClassifier classifier(variants);
     if (!failure.folder.empty())
         if (const auto saved = upgrade_verdict_in(FailureFolder(failure.folder)))

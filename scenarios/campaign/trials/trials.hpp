@@ -7,11 +7,11 @@
 #include <set>
 #include <vector>
 
+#include "scenarios/campaign/events/listener.hpp"
 #include "scenarios/campaign/options/simulation_options.hpp"
 #include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/triage/failure_classifier.hpp"
 #include "scenarios/triage/version.hpp"
-#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::campaign {
 
@@ -69,8 +69,8 @@ class WorkerVariants final : public scenarios::Variants {
     // A search has many failures of upgrades to compare, so it gives each less time than `run`.
     enum class Effort : std::uint8_t { brief, thorough };
 
-    // `options` has the base, if any. `show_comparison` is called while that is compared. `line`
-    // must outlive this object.
+    // `options` has the base, if any. `show_comparison` is called while that is compared.
+    // `listener` must outlive this object.
     struct Setup {
         OriginalRunLookup original_of;
         SimulationOptions options{};
@@ -78,7 +78,7 @@ class WorkerVariants final : public scenarios::Variants {
         std::function<void()> show_comparison{};
         ReleaseOpener open_release{};
     };
-    WorkerVariants(Setup setup, tools::ProgressLine& line);
+    WorkerVariants(Setup setup, Listener& listener);
 
     std::optional<scenarios::BaseVariants> for_base() override;
     std::optional<scenarios::BaseVariants> for_release() override;
@@ -94,7 +94,7 @@ class WorkerVariants final : public scenarios::Variants {
     std::optional<scenarios::BaseVariants> compare_with(const std::shared_ptr<rafts::Guest>& base);
 
     Setup setup_;
-    tools::ProgressLine& line_;
+    Listener& listener_;
     std::optional<Trials> change_;
     std::optional<Trials> base_;
     std::set<std::pair<RunId, std::string>> announced_;  // the failures of upgrades, by run and ID
@@ -111,7 +111,7 @@ struct FailureToShrink {
 // Calls `shrink_with`. With two versions, it first finds out whether the failure needs the upgrade,
 // unless its folder says so already, and keeps the shrinker from losing that.
 std::optional<scenarios::Shrunk> shrink_alone(
-    const FailureToShrink& failure, tools::ProgressLine& progress,
+    const FailureToShrink& failure, Listener& listener,
     const scenarios::FailureClassifier::Shrink& shrink_with);
 
 }  // namespace whitewater::campaign

@@ -5,6 +5,8 @@
 #include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -94,7 +96,7 @@ std::optional<int> read_scenarios(const Parsed& parsed, CommandOptions& options,
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
             return report_errors(errors);
-        return campaign::report_nothing_applicable(options.simulation, options.digest);
+        return report_nothing_applicable(options.simulation, options.digest);
     }
     if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
     return std::nullopt;
@@ -128,6 +130,23 @@ std::string folder_for(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
         if (parsed.has(option)) return text_of(parsed, option);
     return campaign::CampaignFolder::create_numbered();
+}
+
+// Locks the folder, executes the runs, and prints and saves the summary. Returns the exit code.
+int search(const campaign::Runs& runs, const Parsed& parsed, const DigestOptions& options) {
+    TerminalListener terminal({.verbose = options.verbose});
+    campaign::CampaignFolder folder(folder_for(parsed));
+    if (const auto locked = folder.lock(terminal); !locked) return report_errors(locked.errors());
+    if (!folder.is_locked()) return 0;  // the lost output sets the exit code
+    if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
+        return report_errors(errors);
+    campaign::Explorer explorer(runs, folder, terminal, {.shrinks = !parsed.has("no-shrink")});
+    const Result<campaign::Digest> digest = explorer.run();
+    if (!digest) return report_errors(digest.errors());
+    write_output(folder.report_file(), to_text(*digest, campaign::Length::complete));
+    const int code = explorer.finish(*digest);
+    publish(*digest, options);
+    return code;
 }
 
 }  // namespace
@@ -165,15 +184,7 @@ int explore_command(const Words& words) {
         return 0;
     }
     host::catch_interrupts();
-    campaign::CampaignFolder folder(folder_for(parsed));
-    if (const auto code = folder.lock()) return *code;
-    if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
-        return report_errors(errors);
-    return campaign::run_search(plan, *runs, folder,
-                                {.simulation = options.simulation,
-                                 .digest = options.digest,
-                                 .shrinks = !parsed.has("no-shrink"),
-                                 .has_coverage = parsed.has("coverage")});
+    return search(*runs, parsed, options.digest);
 }
 
 }  // namespace whitewater::tools

@@ -10,6 +10,7 @@
 #include "scenarios/host/outputs.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -105,7 +106,8 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
     const campaign::SearchSource source(*first, current_shard, nullptr);
-    campaign::Pipeline pipeline(*first, source,
+    TerminalListener terminal;
+    campaign::Pipeline pipeline(*first, source, terminal,
                                 {.saving = {.has_fixed_folder_names = true},
                                  .page = campaign::PageFile(page_of_merge(parsed).name)});
     campaign::Summary& summary = pipeline.summary();
@@ -125,7 +127,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
             return report_errors({about(path, "unlike the first one, this search has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
             return report_errors({about(path, "this is the same shard as " + same->second)});
-        if (const auto errors = summary.add_times_of(folder); !errors.empty())
+        if (const auto errors = folder.add_times_to(summary.times()); !errors.empty())
             return report_errors(errors);
         current_shard = path;
         const Result<campaign::ShardProgress> progress = folder.read_results(plan, count_run);
@@ -144,7 +146,9 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     const auto has_time_to_shrink = [] { return false; };
     campaign::Digest digest = pipeline.summarize(has_time_to_shrink);
     if (!situations.is_empty()) digest.notes.push_back(situations.text());
-    return pipeline.finish(digest, digest_options_in(parsed));
+    const int code = pipeline.finish(digest);
+    publish(digest, digest_options_in(parsed));
+    return code;
 }
 
 }  // namespace

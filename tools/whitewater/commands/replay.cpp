@@ -132,8 +132,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
         return report_errors(adopted.errors());
     if (const auto code = choose_raft(parsed, options, forms)) return *code;
     // choose_raft() has removed the scenarios that this Raft can't run.
-    if (forms.empty())
-        return campaign::report_nothing_applicable(options.simulation, options.digest);
+    if (forms.empty()) return report_nothing_applicable(options.simulation, options.digest);
     options.simulation.persistent_workers.reset();  // each run of a replay gets a fresh program
     const RunCommandOptions run{.simulation = options.simulation,
                                 .digest = options.digest,

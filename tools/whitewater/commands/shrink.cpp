@@ -1,7 +1,6 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
-#include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/library.hpp"
@@ -11,6 +10,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/replay/to_shrink.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/wrap.hpp"
 
@@ -30,11 +30,11 @@ class Shrink {
 
     int run(const FailureFile& file) {
         const std::optional<scenarios::Scenario> failing = first_failure(file, executor_);
-        progress_.clear();
+        terminal_.on_idle();
         if (!failing)
             return exit_code(host::is_interrupted() ? Verdict::interrupted : Verdict::expectation);
         const std::optional<Shrunk> shrunk = shrink(file, *failing);
-        progress_.clear();
+        terminal_.on_idle();
         if (!shrunk && host::is_interrupted()) return exit_code(Verdict::interrupted);
         if (!shrunk) {
             print_err("{}: the failure did not happen again, so the run is not deterministic\n",
@@ -43,8 +43,7 @@ class Shrink {
         }
         write(*shrunk);
         if (updates_folder(file)) renew(file, *failing, *shrunk);
-        if (const auto& error = writer_.recording_error())
-            return campaign::report_internal_error(*error);
+        if (const auto& error = writer_.recording_error()) return report_internal_error(*error);
         return host::is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
 
@@ -55,7 +54,7 @@ class Shrink {
             shrinker.set_guard(std::move(guard));
             return shrinker.shrink(failing, scenarios::beginning_of);
         };
-        return campaign::shrink_alone({failing, options_, file.folder}, progress_, shrink_with);
+        return campaign::shrink_alone({failing, options_, file.folder}, terminal_, shrink_with);
     }
 
     void show(const FailureFile& file, const Shrunk& best) {
@@ -68,8 +67,8 @@ class Shrink {
         show_progress();
     }
     void show_progress() {
-        if (line_.empty()) return progress_.show("looking for the failure");
-        progress_.show(fmt::format("shrinking: {}, {} runs", line_, ++shown_));
+        if (line_.empty()) return terminal_.on_task({"looking for the failure"});
+        terminal_.on_task({fmt::format("shrinking: {}, {} runs", line_, ++shown_)});
     }
 
     bool updates_folder(const FailureFile& file) const {
@@ -95,9 +94,15 @@ class Shrink {
             !host::is_interrupted() && folder.has(scenarios::failure_files::harm_note) &&
             folder.text_of(scenarios::failure_files::shrunk) == writer_.text_of(shrunk);
         if (!is_saved && !writer_.add_shrunk(folder, shrunk)) return;
-        if (scenarios::may_lead_to_harm(shrunk.finding.id) &&
-            !writer_.search_harm_and_add(folder, failing, shrunk, campaign::HarmEffort::thorough))
-            return;
+        if (scenarios::may_lead_to_harm(shrunk.finding.id)) {
+            print_err(
+                "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
+                "  Ctrl-C stops here\n",
+                campaign::time_of_a_stage / std::chrono::minutes(1));
+            if (!writer_.search_harm_and_add(folder, failing, shrunk,
+                                             campaign::HarmEffort::thorough))
+                return;
+        }
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
         print_err("wrote {}\n", folder.file(scenarios::failure_files::report));
     }
@@ -127,8 +132,8 @@ class Shrink {
     std::string line_;
     std::uint64_t events_at_first_ = 0;
     std::uint64_t shown_ = 0;
-    ProgressLine progress_;
-    campaign::WorkerFolderWriter writer_{options_, progress_};
+    TerminalListener terminal_;
+    campaign::WorkerFolderWriter writer_{options_, terminal_};
     campaign::PoolExecutor executor_{options_, [this] { show_progress(); }};
 };
 
@@ -176,8 +181,7 @@ int shrink_command(const Words& words) {
     if (const auto adopted = adopt_options(parsed, *file, options); !adopted)
         return report_errors(adopted.errors());
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
-    if (runnable.empty())
-        return campaign::report_nothing_applicable(options.simulation, options.digest);
+    if (runnable.empty()) return report_nothing_applicable(options.simulation, options.digest);
     file->scenario = std::move(runnable.front());
     host::catch_interrupts();
     return Shrink(options.simulation, output).run(*file);

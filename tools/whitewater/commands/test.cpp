@@ -5,6 +5,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/options/command_options.hpp"
 #include "tools/whitewater/project/test/test_result.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -131,13 +132,15 @@ int test_command(const std::vector<std::string>& words) {
     // After a change of directory, use an absolute path, so that printed paths work in the user's
     // shell.
     const fs::path results = folder_of_results(parsed);
+    TerminalListener terminal;
     campaign::CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
                                     campaign::CampaignFolder::Owner::test);
     const bool is_of_explore =
         campaign::CampaignFolder(results, campaign::CampaignFolder::Owner::explore).has_plan();
     if (is_of_explore || has_foreign_files(results))
         return report_errors({about(folder.path(), "this folder is in use; name a new one")});
-    if (const auto code = folder.lock()) return *code;
+    if (const auto locked = folder.lock(terminal); !locked) return report_errors(locked.errors());
+    if (!folder.is_locked()) return 0;  // the lost output sets the exit code
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
         return report_errors(errors);
     if (!resumes) {
@@ -147,7 +150,7 @@ int test_command(const std::vector<std::string>& words) {
         return report_errors(errors);
     }
     host::catch_interrupts();
-    return run_test(plan, folder);
+    return run_test(plan, folder, terminal);
 }
 
 }  // namespace whitewater::tools

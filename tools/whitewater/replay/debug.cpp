@@ -9,11 +9,11 @@
 #include "scenarios/adapters/transport/process_tree.hpp"
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
-#include "scenarios/campaign/save/run_files.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "tools/whitewater/replay/replay.hpp"
+#include "tools/whitewater/run/run_files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -94,8 +94,8 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
         !campaign::record_with_calls(recorded, campaign::run_options(options.simulation))
              .value_or(Bytes())
              .empty();
-    if (has_trace) recorded.explanation = campaign::explanation_of(recorded.trace);
-    if (recorded.recording_error) return campaign::report_internal_error(*recorded.recording_error);
+    if (has_trace) recorded.explanation = explanation_of(recorded.trace);
+    if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
     if (event && (*event == 0 || *event > recorded.trace.records.size()))
         return report_errors(
             {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
@@ -129,9 +129,8 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     if (result.findings.empty())
         print_wrapped(headline(scenario, result) + "\n");
     else
-        campaign::RunFiles(options).print_failure(
-            0, options.digest.verbose ? result : campaign::without_verbose_details(result),
-            command);
+        RunFiles(options).print_failure(
+            0, options.digest.verbose ? result : without_verbose_details(result), command);
     return exit_code(result.verdict);
 }
 

@@ -10,7 +10,6 @@
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/runs/scenario_task.hpp"
-#include "scenarios/campaign/save/run_files.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
@@ -20,6 +19,7 @@
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/replay/whose_failure.hpp"
+#include "tools/whitewater/run/run_files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -86,7 +86,7 @@ class Replay {
         campaign::Digest digest = summary.without_printed(summary.digest());
         digest.next = next_command_;
         print_digest(digest, options_.digest);
-        return summary.finish();
+        return summary.finish(console());
     }
 
   private:
@@ -312,14 +312,13 @@ class Replay {
         // RunFiles finds a scenario by its index, so make the chosen one number 0.
         RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
-        campaign::RunFiles files(single_run);
+        RunFiles files(single_run);
         files.print_needed_faults();
         // Only the saved trace has the test's finding.
         if (failure_.saved.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = host::read_file(failure_.trace_file))
                 files.keep({result.seed, 0}, std::move(*trace));
-        RunResult printed =
-            options_.digest.verbose ? result : campaign::without_verbose_details(result);
+        RunResult printed = options_.digest.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
         if (has_failed && result.findings.front().aliases.signature == failure_.saved.finding.id)
@@ -346,8 +345,7 @@ class Replay {
         // print_failure() has already explained a failed run.
         if (!has_failed) files.explain({result.seed, 0});
         flush_output();  // before the next messages on standard error
-        if (files.are_wanted())
-            files.write(0, result, command, campaign::RunFiles::Rank::the_only_one);
+        if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);
     }
 
     const FailureFile& failure_;

@@ -49,7 +49,7 @@ Suspect compare_failure(const scenarios::SavedVerdict& saved, const Scenario& or
     // The comparison needs the trials, whose callback needs the comparison, so it is made last.
     std::optional<scenarios::VersionComparison> comparison;
     const auto show_progress = [&] {
-        const double done = std::min(1.0, fraction_of(comparison->events_spent(), budget));
+        const double done = std::min(1.0, host::fraction_of(comparison->events_spent(), budget));
         line.show(fmt::format("comparing, {:.0f}%", 100 * done));
     };
     campaign::Trials change(options.guest, original_of, options, show_progress);

@@ -8,14 +8,14 @@
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/runs/engine.hpp"
 #include "scenarios/campaign/runs/scenario_task.hpp"
-#include "scenarios/campaign/save/run_files.hpp"
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/support/progress.hpp"
+#include "tools/whitewater/run/run_files.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
@@ -55,13 +55,13 @@ class Runner final : campaign::RunSource {
     int run_all() {
         announce();
         if (!options_.scenarios.empty())
-            campaign::run_campaign(campaign(), options_.simulation, summary_.times());
+            campaign::run_campaign(campaign(), options_.simulation, summary_.times(), terminal_);
         flush_output();
-        while (store_.unshrunk() > 0 && !options_.simulation.is_interrupted())
-            store_.shrink_most_severe();
+        while (!options_.simulation.is_interrupted() && store_.shrink_most_urgent()) {
+        }
         if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
-        const int code = summary_.finish();
+        const int code = summary_.finish(terminal_);
         const campaign::Digest digest = summary_.digest();
         write_summary_files(completed(digest), options_.digest);
         print_digest(completed(prints_runs() ? summary_.without_printed(digest) : digest),
@@ -106,7 +106,7 @@ class Runner final : campaign::RunSource {
         return !options_.quiet && (options_.digest.verbose || options_.scenarios.size() == 1);
     }
     RunResult to_print(const RunResult& result) const {
-        if (!options_.digest.verbose) return campaign::without_verbose_details(result);
+        if (!options_.digest.verbose) return without_verbose_details(result);
         return has_many_runs() ? without_skipped(result) : result;
     }
 
@@ -160,9 +160,9 @@ class Runner final : campaign::RunSource {
     void show_progress(std::string detail) {
         const double part = static_cast<double>(tally().runs) /
                             (static_cast<double>(seeds().last - seeds().first) + 1);
-        progress_.show(
+        terminal_.show(
             {watch_.elapsed(),
-             fraction_of(static_cast<double>(current_) + part, options_.scenarios.size()),
+             host::fraction_of(static_cast<double>(current_) + part, options_.scenarios.size()),
              summary_.total().runs, summary_.total().failed, std::move(detail)});
     }
 
@@ -183,7 +183,7 @@ class Runner final : campaign::RunSource {
         // Without a trace, write_files() would have to repeat the run that the user has just
         // stopped.
         if (!has_many_runs() && (is_recorded || !is_interrupted))
-            write_files(result, campaign::RunFiles::Rank::the_only_one);
+            write_files(result, RunFiles::Rank::the_only_one);
         if (is_interrupted && options_.digest.json) print_json(result);
         if (is_interrupted) return interrupt(result);
         count(answer);
@@ -202,7 +202,7 @@ class Runner final : campaign::RunSource {
 
     // After Ctrl-C, keeps the results so far and prints how to run the remaining seeds.
     campaign::AfterRun interrupt(const RunResult& result) {
-        progress_.clear();
+        terminal_.on_idle();
         const std::string rest =
             fmt::format("continue with --seeds {}..{}", result.seed, seeds().last);
         print_err("interrupted; {}\n", rest);
@@ -224,11 +224,11 @@ class Runner final : campaign::RunSource {
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
         pipeline_.count(record);
         const std::vector<scenarios::FailedRun> saved = store_.save_new(&result);
-        store_.add_reports();
+        store_.report_all();
         for (const scenarios::FailedRun& failed : saved) {
             // Announce the failure only if the run isn't printed below with all its findings.
             if (prints_only_summary() || (!has_new_id && !options_.digest.json))
-                store_.announce(failed);
+                terminal_.on_failure(failed, plan_);
             if (const scenarios::FailureFolder folder(failed.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(scenarios::failure_files::report));
         }
@@ -237,12 +237,12 @@ class Runner final : campaign::RunSource {
         if (!first_expected_ &&
             tally().exempt(scenarios::ExemptionKind::expected_violation) != nullptr) {
             first_expected_ = result;
-            write_files(result, campaign::RunFiles::Rank::shows_the_bug);
+            write_files(result, RunFiles::Rank::shows_the_bug);
         }
         if (!has_new_id) return;
-        write_files(result, campaign::RunFiles::Rank::failed);
+        write_files(result, RunFiles::Rank::failed);
         if (next_command_.empty()) next_command_ = next_after(result);
-        progress_.clear();
+        terminal_.on_idle();
         if (!prints_runs()) return;
         print_failure(result);
         if (upgrade) print_wrapped("  " + to_text(*upgrade) + "\n");
@@ -268,16 +268,15 @@ class Runner final : campaign::RunSource {
         scenarios::FailedRun failed = record.failures.front();
         failed.run = record.run;
         auto verdict = pipeline_.classifier().classify_upgrade(failed);
-        progress_.clear();
+        terminal_.on_idle();
         if (verdict) summary_.add_verdict(failed, *verdict);
         return verdict;
     }
 
-    void write_files(const RunResult& result, campaign::RunFiles::Rank rank) {
-        const bool fits_campaign =
-            has_many_runs() != (rank == campaign::RunFiles::Rank::the_only_one);
+    void write_files(const RunResult& result, RunFiles::Rank rank) {
+        const bool fits_campaign = has_many_runs() != (rank == RunFiles::Rank::the_only_one);
         if (!fits_campaign || !files_.should_write(rank)) return;
-        progress_.clear();
+        terminal_.on_idle();
         files_.write(current_, result, reproduction(result), rank);
     }
 
@@ -301,10 +300,10 @@ class Runner final : campaign::RunSource {
         explain::Explanation explanation;
         if (should_explain)
             if (const auto trace = files_.trace_to_explain({result.seed, current_}))
-                explanation = campaign::explanation_of(*trace);
+                explanation = explanation_of(*trace);
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
-        progress_.clear();
+        terminal_.on_idle();
         const bool is_first_line = !std::exchange(has_printed_json_, true);
         const bool lists_left_out = is_first_line && !plan_.left_out.empty();
         if (!lists_left_out && !upgrade) return print_json_lines(line);
@@ -318,7 +317,7 @@ class Runner final : campaign::RunSource {
     // with their totals. A single run gets its own details, unless it has failed, because then
     // count() has printed them.
     void conclude(const RunResult& last) {
-        progress_.clear();
+        terminal_.on_idle();
         const bool is_interrupted = last.verdict == Verdict::interrupted;
         if (expects_violation() && tally().failed == 0) {
             if (first_expected_) return conclude_expected(*first_expected_);
@@ -401,12 +400,15 @@ class Runner final : campaign::RunSource {
 
     const RunCommandOptions& options_;
     const campaign::Plan plan_ = plan_with_options(options_);
+    TerminalListener terminal_{{.prints_shrunk = false}};
     campaign::Pipeline pipeline_{
-        plan_, *this, {.saving = {.has_causes = false}, .simulation = options_.simulation}};
+        plan_,
+        *this,
+        terminal_,
+        {.saving = {.has_causes = false}, .simulation = options_.simulation}};
     campaign::FailureStore& store_ = pipeline_.store();
     campaign::Summary& summary_ = pipeline_.summary();
-    ProgressLine& progress_ = pipeline_.line();
-    campaign::RunFiles files_{options_};
+    RunFiles files_{options_};
     bool has_printed_json_ = false;
     std::size_t current_ = 0;
     // The current scenario's first run with the violation that it expects.
@@ -414,7 +416,7 @@ class Runner final : campaign::RunSource {
     std::string next_command_;  // the command to suggest after the first failure
     // The first printed seed, by scenario and by the ID of the rule that the run breaks first.
     std::map<std::pair<std::size_t, std::string>, std::uint64_t> first_seeds_;
-    Stopwatch watch_;
+    host::Stopwatch watch_;
 };
 
 }  // namespace

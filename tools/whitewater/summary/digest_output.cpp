@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/campaign/summarize/digest.hpp"
+#include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/host/text_lines.hpp"
@@ -87,6 +88,19 @@ void publish(const campaign::Digest& digest, const DigestOptions& options) {
     write_summary_files(digest, options);
     print_digest(digest, options);
     if (options.json) print_json_lines(scenarios::json_line(to_json(digest)));
+}
+
+int report_nothing_applicable(const campaign::SimulationOptions& simulation,
+                              const DigestOptions& options) {
+    const campaign::Plan plan = campaign::plan_of(simulation, {});
+    const campaign::Summary summary(plan);
+    publish(summary.digest(), options);
+    return summary.finish(console());
+}
+
+int report_internal_error(const scenarios::Finding& error) {
+    print_err("internal error: {}\n", error.sentence);
+    return exit_code(error.verdict);
 }
 
 }  // namespace whitewater::tools

@@ -3,11 +3,13 @@
 
 #include <string>
 
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::campaign {
 struct Digest;
-}
+struct SimulationOptions;
+}  // namespace whitewater::campaign
 
 namespace whitewater::tools {
 
@@ -33,5 +35,11 @@ void write_summary_files(const campaign::Digest& digest, const DigestOptions& op
 void print_digest(campaign::Digest digest, const DigestOptions& options);
 // Calls write_summary_files() and print_digest(). With --json, also prints the JSON.
 void publish(const campaign::Digest& digest, const DigestOptions& options);
+
+// Reports that the Raft can run none of the scenarios, and returns the exit code.
+int report_nothing_applicable(const campaign::SimulationOptions& simulation,
+                              const DigestOptions& options);
+// Prints RecordedRun::recording_error for a command without a summary, and returns the exit code.
+int report_internal_error(const scenarios::Finding& error);
 
 }  // namespace whitewater::tools

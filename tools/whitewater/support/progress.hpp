@@ -1,32 +1,17 @@
-// A line on the terminal that shows how far the runs are, and the real time that they take.
+// A line on the terminal that shows how far the runs are.
 #pragma once
 
 #include <unistd.h>
 
-#include <chrono>
 #include <cstdint>
 #include <string>
 
+#include "scenarios/host/stopwatch.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
-
-class Stopwatch {
-  public:
-    Duration elapsed() const {
-        return {(std::chrono::steady_clock::now() - start_) / std::chrono::microseconds(1)};
-    }
-
-  private:
-    std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
-};
-
-// Returns `part` / `whole`, without rounding to an integer.
-double fraction_of(auto part, auto whole) {
-    return static_cast<double>(part) / static_cast<double>(whole);
-}
 
 struct ProgressSnapshot {
     Duration elapsed;

@@ -87,14 +87,6 @@ std::string to_text(const explain::Explanation& explanation, const sim::Trace& t
     return text;
 }
 
-void report_refuted_steps(const explain::Explanation& explanation) {
-    for (const std::string& wrong : explanation.refuted)
-        print_err(
-            "This is a bug in Whitewater, please report it. The explanation leaves out a step "
-            "because {}\n",
-            wrong);
-}
-
 void report_refuted_steps(const explain::Explanation& explanation, std::string_view file) {
     for (const std::string& wrong : explanation.refuted)
         print_err(

@@ -24,9 +24,8 @@ std::string cause_lines(const explain::Explanation& explanation, const sim::Trac
 std::string to_text(const explain::Explanation& explanation, const sim::Trace& trace,
                     std::string_view title);
 
-// Reports on standard error each step that was left out because the trace contradicts it. For a run
-// that just happened, that is a bug in Whitewater. A trace read from `file` was probably changed.
-void report_refuted_steps(const explain::Explanation& explanation);
+// Reports on standard error each step that was left out because the trace contradicts it. A trace
+// read from `file` was then probably changed.
 void report_refuted_steps(const explain::Explanation& explanation, std::string_view file);
 
 }  // namespace whitewater::tools

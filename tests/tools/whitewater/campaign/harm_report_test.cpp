@@ -2,6 +2,7 @@
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "tests/tools/whitewater/adapters/support.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 
 namespace whitewater::tools::harm_report_test {
 namespace {
@@ -21,9 +22,9 @@ std::string report_with(const std::string& harmful, scenarios::HarmSearchResult 
     const scenarios::FailureFolder folder(temporary_file("folder"));
     std::filesystem::remove_all(folder.path());
     std::filesystem::create_directories(folder.path());
-    ProgressLine progress;
+    TerminalListener terminal;
     search.harm = shrunk(harmful);
-    EXPECT_TRUE(campaign::WorkerFolderWriter(options, progress)
+    EXPECT_TRUE(campaign::WorkerFolderWriter(options, terminal)
                     .add(folder, shrunk(early_acknowledgment + calm), search));
     return folder.text_of(scenarios::failure_files::report);
 }

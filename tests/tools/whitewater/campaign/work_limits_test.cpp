@@ -2,6 +2,7 @@
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "tests/tools/whitewater/adapters/support.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 
 namespace whitewater::tools::work_limits_test {
 namespace {
@@ -55,8 +56,8 @@ TEST(WorkLimits, OfTimeAreNamedInTheReport) {
 
     const scenarios::FailureFolder folder(temporary_file("folder"));
     std::filesystem::create_directories(folder.path());
-    ProgressLine progress;
-    ASSERT_TRUE(campaign::WorkerFolderWriter(options, progress)
+    TerminalListener terminal;
+    ASSERT_TRUE(campaign::WorkerFolderWriter(options, terminal)
                     .add(folder, shrunk, {{}, 7, late.cutoff()}));
     const std::string report = folder.text_of(scenarios::failure_files::report);
     EXPECT_HAS(report, "Shrinking stopped after 4 runs at its time limit");

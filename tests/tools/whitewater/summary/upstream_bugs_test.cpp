@@ -14,6 +14,7 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
@@ -118,8 +119,8 @@ TEST(UpstreamBugs, HideNoFailureThatDiffers) {
     EXPECT_TRUE(summary.expected_bugs_of(worse).empty());
 
     campaign::WorkerVariants::Setup no_base;
-    ProgressLine line;
-    campaign::WorkerVariants variants(no_base, line);
+    TerminalListener terminal;
+    campaign::WorkerVariants variants(no_base, terminal);
     const auto unsaved = [](const scenarios::FailedRun&) {
         return scenarios::FailureFolder("never-saved");
     };

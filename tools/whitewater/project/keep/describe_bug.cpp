@@ -16,6 +16,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/replay/to_shrink.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -64,18 +65,18 @@ Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCau
 
     print_err("shrinking {} for up to {}s; --no-shrink skips that\n", folder,
               time_to_shrink.count());
-    const Stopwatch watch;
+    const host::Stopwatch watch;
     campaign::SimulationOptions hurried = options;
     hurried.is_interrupted = [&] {
         return host::is_interrupted() || watch.elapsed() >= seconds(time_to_shrink.count());
     };
-    ProgressLine progress;
-    campaign::WorkerFolderWriter writer(hurried, progress);
+    TerminalListener terminal;
+    campaign::WorkerFolderWriter writer(hurried, terminal);
     const auto shrunk = campaign::shrink_alone(
-        {*scenario, hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
+        {*scenario, hurried, folder}, terminal, [&](scenarios::Shrinker::Guard guard) {
             return writer.shrink(*scenario, std::move(guard), time_to_shrink);
         });
-    progress.clear();
+    terminal.on_idle();
     const bool is_unfinished =
         hurried.is_interrupted() || (shrunk && shrunk->cutoff != scenarios::Cutoff::none);
     const scenarios::RunResult result =

@@ -196,12 +196,12 @@ void conclude_test(const TestPlan& plan, campaign::Digest& digest) {
 
 // Runs the test, sorts its failures into new, old, known, and gone, and prints and saves the
 // summary. Returns the exit code.
-int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
+int run_test(const TestPlan& plan, campaign::CampaignFolder& folder, TerminalListener& terminal) {
     // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
         print_err("using fresh seeds from {}\n", plan.search.seeds->first);
-    TestRuns runs(plan, folder);
-    if (const auto code = runs.run_all()) return *code;
+    TestRuns runs(plan, folder, terminal);
+    if (const Result<void> done = runs.run_all(); !done) return report_errors(done.errors());
     if (plan.saves_baseline && !plan.options.is_interrupted() && !runs.has_stopped_early()) {
         std::error_code reported_by_write;
         create_directories(std::filesystem::path(baseline_file).parent_path(), reported_by_write);
@@ -220,7 +220,7 @@ int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
     if (!runs.has_stopped_early()) {
         compare_advice(plan, runs.advice(), digest);
         if (plan.counts_statements) {
-            pipeline.store().print_shrunk();  // counting needs another build
+            terminal.begin_slow_work();  // counting needs another build
             add_unreached_changes(plan, runs, folder, digest);
         }
     }
@@ -238,7 +238,8 @@ int run_test(const TestPlan& plan, campaign::CampaignFolder& folder) {
     else
         suggest_base(plan, digest);
     write_output(folder.report_file(), to_text(digest, campaign::Length::complete));
-    const int code = pipeline.finish(digest, plan.digest);
+    const int code = pipeline.finish(digest);
+    publish(digest, plan.digest);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has
     // changed, so a CI job that always passes --resume would get this verdict forever.
     if (!plan.options.is_interrupted()) folder.forget_results();

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "tools/whitewater/project/test/test_plan.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 
 namespace whitewater::tools {
 
 // Leaves the new failures in the folder, prints the result, and returns the exit code.
-int run_test(const TestPlan& plan, campaign::CampaignFolder& folder);
+int run_test(const TestPlan& plan, campaign::CampaignFolder& folder, TerminalListener& terminal);
 
 }  // namespace whitewater::tools

@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include "scenarios/campaign/plan/reproduction.hpp"
-#include "scenarios/campaign/runs/engine.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
 #include "scenarios/campaign/search.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
@@ -61,15 +60,15 @@ campaign::SimulationOptions options_of_example(const TestPlan& test, const KeptE
 
 }  // namespace
 
-TestRuns::TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder)
+TestRuns::TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder,
+                   TerminalListener& terminal)
     : test_(plan),
       folder_(folder),
+      terminal_(terminal),
       search_(runs_of_search(plan)),
       plan_(plan_of_test(plan)),
-      pipeline_(plan_, *this,
-                {.saving = {.is_resumed = plan.is_resumed,
-                            .shrinks = plan.shrinks,
-                            .announces_shrinking = plan.digest.verbose},
+      pipeline_(plan_, *this, terminal,
+                {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.shrinks},
                  .page = campaign::PageFile(folder.page_file()),
                  .simulation = plan.options,
                  .show_comparison =
@@ -109,7 +108,7 @@ campaign::OriginalRun TestRuns::original(const scenarios::RunId& run) const {
 // their reruns show which causes are known. With a base, the comparison of the remaining suspects
 // follows, and then the calm runs, unless the test has a graver reason to fail. A test that ends
 // early can't pass, so the summary gets a note of that.
-std::optional<int> TestRuns::run_all() {
+Result<void> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
     campaign::ResumableSearch search(search_, folder_, pipeline_,
                                      campaign::ResumableSearch::Shrinking::none);
@@ -121,14 +120,14 @@ std::optional<int> TestRuns::run_all() {
         print_err("the runs that {} has logged aren't rerun\n", folder_.path());
     const auto count_advice = [this](const campaign::RunRecord& record) { advice_.add(record); };
     if (test_.searches && goes_on())
-        if (const auto code = search.run(search_.task(), count_advice)) return code;
+        if (Result<void> done = search.run(search_.task(), count_advice); !done) return done;
     has_stopped_early_ = pipeline_.has_failed_fast();
     if (test_.options.base || !pipeline_.classifier().compared().empty()) finish_comparison();
     const auto passes = [&] { return goes_on() && pipeline_.summary().total().failed == 0; };
     if (passes() && test_.options.base && test_.searches && search.is_complete()) run_calm();
     if (passes()) object_to_fixed_bugs();
     if (missing_release_) pipeline_.summary().add_problem(*missing_release_);
-    pipeline_.line().clear();
+    terminal_.on_idle();
     // These come last, or --fail-fast would stop at them. If a new failure has ended those runs,
     // the test has its reason to fail.
     for (const scenarios::Finding& doubt : doubts_)
@@ -138,7 +137,7 @@ std::optional<int> TestRuns::run_all() {
                                            "the test was interrupted");
     else if (test_.searches && !search.is_complete())
         pipeline_.summary().note_early_end(scenarios::Verdict::undecided, "continue with --resume");
-    return std::nullopt;
+    return {};
 }
 
 // A known failure must not become new only because a squash has removed its old version. But a
@@ -167,7 +166,7 @@ void TestRuns::retry_kept() {
     const auto& is_interrupted = test_.options.is_interrupted;
     for (std::size_t i = 0; i < test_.kept.size() && !is_interrupted(); ++i) {
         const KeptFailure& kept = test_.kept[i];
-        const Stopwatch watch;
+        const host::Stopwatch watch;
         for (const KeptExample& example : kept.examples) {
             const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
@@ -178,8 +177,8 @@ void TestRuns::retry_kept() {
                 runs.emplace_back(first_kept_ + i, &example, rerun);
             // The failure is back, and no [[known]] entry excuses it, so tell the user at once.
             if (trial.cause && !kept.entry)
-                pipeline_.store().announce(
-                    {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding});
+                terminal_.on_failure(
+                    {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding}, plan_);
         }
         pipeline_.summary().add_time(first_kept_ + i, watch.elapsed());
     }
@@ -198,14 +197,16 @@ void TestRuns::retry_kept() {
 scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& example) {
     const KeptFailure& kept = test_.kept[index];
     const campaign::SimulationOptions options = options_of_example(test_, example);
-    const auto report = [&] { show_progress(fraction_of(index, test_.kept.size()), kept.folder); };
+    const auto report = [&] {
+        show_progress(host::fraction_of(index, test_.kept.size()), kept.folder);
+    };
     report();
     const auto executor = [&](const std::set<std::string>& known) {
         return std::make_unique<campaign::PoolExecutor>(campaign::with_known_ids(options, known),
                                                         report);
     };
     const auto announce_more = [&](std::size_t runs) {
-        pipeline_.line().clear();
+        terminal_.on_idle();
         if (kept.entry && runs > 1)
             print_err(
                 "{} didn't fail in its first run; trying up to {} more\n"
@@ -231,7 +232,8 @@ void TestRuns::run_scenarios() {
     const auto take_result = [&](const scenarios::RunId& run, campaign::ScenarioAnswer answer) {
         const Scenario& scenario = scenario_of(run);
         if (was_interrupted(answer.result)) return campaign::AfterRun::nothing;
-        show_progress(fraction_of(run.scenario - first_file_, files.size()), scenario.source.file);
+        show_progress(host::fraction_of(run.scenario - first_file_, files.size()),
+                      scenario.source.file);
         excuse_expected(scenario, answer.result);
         // Keep the failed steps of different scenarios apart, although they may have the same ID.
         for (FailedRun& failed : answer.failures)
@@ -252,23 +254,29 @@ void TestRuns::run_scenarios() {
                                          campaign::own_seeds(scenario)));
         return pipeline_.has_failed_fast() ? campaign::AfterRun::nothing : campaign::AfterRun::run;
     };
+    run_files(files, first_file_, work, take_result);
+}
+
+// Runs the seeds of `work`, whose scenarios are indices into `files`. In `plan_`, and so for
+// `take_result`, those begin at `first`.
+void TestRuns::run_files(const std::vector<Scenario>& files, std::size_t first,
+                         std::vector<workers::SeedRange> work, Take take_result) {
     const campaign::ScenarioTask task{.options = campaign::run_options(test_.options),
                                       .wants_ingredients = true,
                                       .reach = SeparationScope::whole_run};
-    // The workers count only the files, but `plan_` has the search before them.
-    const auto run_of = [this](scenarios::RunId run) {
-        return scenarios::RunId{run.seed, first_file_ + run.scenario};
-    };
     const campaign::CampaignRequest request{
-        .work = work,
+        .work = std::move(work),
         .task = campaign::task_of(files, task),
         .scenario_of = [this](const scenarios::RunId& run) { return scenario_of(run); },
-        .take = take_result,
+        .take = std::move(take_result),
         .show_progress = [](const Activity&) {},
-        .run_of = run_of,
+        .run_of =
+            [first](scenarios::RunId run) {
+                return scenarios::RunId{run.seed, first + run.scenario};
+            },
         .slow_run_after = std::chrono::minutes(1),
         .reach = SeparationScope::whole_run};
-    campaign::run_campaign(request, test_.options, summary.times());
+    campaign::run_campaign(request, test_.options, pipeline_.summary().times(), terminal_);
 }
 
 // The release comes from the registry or the installed package. A tag of that name in the user's
@@ -276,7 +284,7 @@ void TestRuns::run_scenarios() {
 // that the user can keep them.
 std::shared_ptr<rafts::Guest> TestRuns::open_release() {
     if (test_.release.empty()) return nullptr;
-    pipeline_.line().clear();
+    terminal_.on_idle();
     std::string reason;
     // A fork may have tagged a version that upstream never released.
     for (const std::string& version : test_.release_versions) {
@@ -300,7 +308,7 @@ std::shared_ptr<rafts::Guest> TestRuns::open_release() {
 }
 
 void TestRuns::finish_comparison() {
-    pipeline_.line().clear();
+    terminal_.on_idle();
     if (!has_stopped_early_)
         print_err("comparing with {} {}\n", test_.name_of_base(), title_of_base_);
     // End the search's workers, to free their memory for those of the comparison.
@@ -315,7 +323,7 @@ void TestRuns::run_calm() {
     constexpr std::uint64_t most_runs = 500;
     const std::uint64_t count = std::min(most_runs, pipeline_.summary().tally(0).runs / 2);
     if (count == 0) return;
-    const CalmRuns calm = compare_calm_runs(
+    const campaign::CalmRuns calm = campaign::compare_calm_runs(
         search_, count, [this](double done) { show_progress(done, "calm runs"); });
     calm_summary_ = calm.summary;
     for (const auto& [seed, example] : calm.examples)
@@ -324,7 +332,7 @@ void TestRuns::run_calm() {
 
 // Saves the scenario as a file, and runs it once more, so that the later stages can treat it like
 // one of the project's.
-void TestRuns::count_calm(const CalmExample& example) {
+void TestRuns::count_calm(const campaign::CalmExample& example) {
     const std::uint64_t seed = example.scenario.setup.seed;
     const std::string file = fmt::format("{}/calm-{}.scenario", folder_.path(), seed);
     const std::string text = print(example.scenario);
@@ -351,19 +359,7 @@ void TestRuns::count_calm(const CalmExample& example) {
         take(std::move(record), answer.result);
         return campaign::AfterRun::nothing;
     };
-    const campaign::ScenarioTask task{.options = campaign::run_options(test_.options),
-                                      .wants_ingredients = true,
-                                      .reach = SeparationScope::whole_run};
-    const campaign::CampaignRequest request{
-        .work = {{0, seed, seed}},
-        .task = campaign::task_of(files, task),
-        .scenario_of = [&files](const scenarios::RunId&) { return files.front(); },
-        .take = take_result,
-        .show_progress = [](const Activity&) {},
-        .run_of = [&run](scenarios::RunId) { return run; },
-        .slow_run_after = std::chrono::minutes(1),
-        .reach = SeparationScope::whole_run};
-    campaign::run_campaign(request, test_.options, pipeline_.summary().times());
+    run_files(files, run.scenario, {{0, seed, seed}}, take_result);
 }
 
 // A known bug that is fixed must lose its entry, or that would later excuse its return. This needs
@@ -443,11 +439,9 @@ campaign::SimulationOptions TestRuns::options_of(const scenarios::RunId& run) co
 
 void TestRuns::show_progress(double done, const std::string& part) {
     const scenarios::Tally& total = pipeline_.summary().total();
-    pipeline_.line().show({watch_.elapsed(), done, total.runs, total.failed, part});
-    if (watch_.elapsed() < last_log_line_ + time_between_log_lines || ProgressLine::is_visible())
-        return;
-    last_log_line_ = watch_.elapsed();
-    print_err("{} runs so far; {}, {:.0f}%\n", total.runs, part, 100 * done);
+    terminal_.show({watch_.elapsed(), done, total.runs, total.failed, part});
+    if (!ProgressLine::is_visible() && since_log_line_.restart_after(time_between_log_lines))
+        print_err("{} runs so far; {}, {:.0f}%\n", total.runs, part, 100 * done);
 }
 
 }  // namespace whitewater::tools

@@ -5,20 +5,22 @@
 #include <optional>
 
 #include "scenarios/campaign/pipeline.hpp"
-#include "tools/whitewater/project/test/calm_runs.hpp"
+#include "scenarios/campaign/runs/engine.hpp"
+#include "scenarios/campaign/trials/calm_runs.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
+#include "tools/whitewater/summary/terminal_listener.hpp"
 
 namespace whitewater::tools {
 
 class TestRuns final : campaign::RunSource {
   public:
-    // Both arguments must outlive this object. REQUIRES: the folder is locked.
-    TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder);
+    // The arguments must outlive this object. REQUIRES: the folder is locked.
+    TestRuns(const TestPlan& plan, campaign::CampaignFolder& folder, TerminalListener& terminal);
 
     // Runs the saved failures, the scenarios, and the search, and compares with the version
-    // before the change, if any. Ends early after Ctrl-C. Returns an exit code if the folder can't
-    // be read or written.
-    std::optional<int> run_all();
+    // before the change, if any. Ends early after Ctrl-C. Returns errors if the folder can't be
+    // read.
+    Result<void> run_all();
 
     campaign::Pipeline& pipeline() { return pipeline_; }
     // Returns true if --fail-fast has ended the runs, or the comparison with the base.
@@ -42,10 +44,13 @@ class TestRuns final : campaign::RunSource {
     void retry_kept();
     scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
+    using Take = decltype(campaign::CampaignRequest::take);
+    void run_files(const std::vector<scenarios::Scenario>& files, std::size_t first,
+                   std::vector<workers::SeedRange> work, Take take_result);
     std::shared_ptr<rafts::Guest> open_release();
     void finish_comparison();
     void run_calm();
-    void count_calm(const CalmExample& example);
+    void count_calm(const campaign::CalmExample& example);
     void object_to_fixed_bugs();
     std::string evidence_from_base(const scenarios::KeptFailure& kept);
     void take(campaign::RunRecord record, const scenarios::RunResult& result);
@@ -55,6 +60,7 @@ class TestRuns final : campaign::RunSource {
     const TestPlan& test_;
     std::string title_of_base_ = test_.base.title;  // or of the release, once that is open
     campaign::CampaignFolder& folder_;
+    TerminalListener& terminal_;
     const campaign::Runs search_;
     // The settings and scenarios of the whole test: the random scenario, if there is a search, then
     // the files, and then one for each failure that `whitewater keep` has saved. The
@@ -74,8 +80,8 @@ class TestRuns final : campaign::RunSource {
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
     std::map<scenarios::RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>>
         kept_reruns_;
-    Stopwatch watch_;
-    Duration last_log_line_;
+    host::Stopwatch watch_;
+    host::Stopwatch since_log_line_;
 };
 
 }  // namespace whitewater::tools

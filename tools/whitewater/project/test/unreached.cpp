@@ -152,7 +152,8 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
         sample_of(test.pipeline().classifier().effects().runs());
     ChangeCoverage coverage;
     campaign::Trials version = test.trials_with(build.guest, [&] {
-        test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
+        test.show_progress(host::fraction_of(coverage.runs, runs.size()),
+                           "looking for unreached code");
     });
     version.count_statements_in(counters, console());
     constexpr std::size_t runs_of_first_step = 20;
@@ -257,7 +258,7 @@ void add_unreached_changes(const TestPlan& plan, TestRuns& runs,
     } catch (const std::system_error& error) {
         obstacle = error.what();
     }
-    runs.pipeline().line().clear();
+    runs.pipeline().listener().on_idle();
     if (obstacle.empty()) return;
     // Ctrl-C also ends the build, which then seems to have failed.
     if (plan.options.is_interrupted()) obstacle = "the test was interrupted";

@@ -10,7 +10,7 @@
 #include "scenarios/campaign/runs/runs.hpp"
 #include "scenarios/triage/suspect.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 // A calm run that the summary has to show.
 struct CalmExample {
@@ -27,7 +27,7 @@ struct CalmRuns {
 
 // Runs `count` calm scenarios from the search's first seed on, and compares their failures with the
 // base. `show_progress` gets the share that is done. REQUIRES: the search's options have a base.
-CalmRuns compare_calm_runs(const campaign::Runs& search, std::uint64_t count,
+CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -4,7 +4,7 @@
 // pipeline: they would fill the summary, and use up the budget for the failures of the search. They
 // get the same trials and the same score (triage/suspect.hpp), with a budget of their own. A delay
 // that stays unattributed is dropped, because it is only a delay. Any other finding is kept.
-#include "tools/whitewater/project/test/calm_runs.hpp"
+#include "scenarios/campaign/trials/calm_runs.hpp"
 
 #include <fmt/format.h>
 
@@ -15,6 +15,7 @@
 
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
+#include "scenarios/host/stopwatch.hpp"
 #include "scenarios/run/calm_check.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
@@ -22,7 +23,7 @@
 #include "scenarios/triage/comparison.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::campaign {
 
 using scenarios::RunResult;
 using scenarios::Suspect;
@@ -82,7 +83,7 @@ scenarios::Swarm swarm_for_both(scenarios::Swarm swarm, const scenarios::GuestRa
 
 class CalmComparison {
   public:
-    CalmComparison(const campaign::Runs& search, const std::function<void(double)>& show_progress)
+    CalmComparison(const Runs& search, const std::function<void(double)>& show_progress)
         : options_(search.options()),
           swarm_(swarm_for_both(search.swarm(), options_.base->raft())),
           show_progress_(show_progress) {}
@@ -116,7 +117,7 @@ class CalmComparison {
         constexpr std::uint64_t batch = 50;
         std::uint64_t runs = 0;
         while (runs < count && events_ < events_of_calm_runs && !options_.is_interrupted()) {
-            done_ = fraction_of(runs, count);
+            done_ = host::fraction_of(runs, count);
             std::vector<Trial> trials;
             for (; trials.size() < batch && runs < count; ++runs)
                 trials.push_back(
@@ -142,12 +143,11 @@ class CalmComparison {
         return pilot;
     }
 
-    campaign::Trials trials_with(const std::shared_ptr<rafts::Guest>& version) {
-        return {version,
-                [this](const scenarios::RunId& run) {
-                    return campaign::OriginalRun{scenario_of(run), options_};
-                },
-                options_, [this] { show_progress_(done_); }};
+    Trials trials_with(const std::shared_ptr<rafts::Guest>& version) {
+        return {
+            version,
+            [this](const scenarios::RunId& run) { return OriginalRun{scenario_of(run), options_}; },
+            options_, [this] { show_progress_(done_); }};
     }
 
     CalmExample& example_for(const scenarios::RunId& run) {
@@ -188,13 +188,13 @@ class CalmComparison {
         }
     }
 
-    const campaign::SimulationOptions& options_;
+    const SimulationOptions& options_;
     scenarios::Swarm swarm_;
     // The option that each pilot run sets. The first one sets none.
     std::vector<scenarios::OptionValues> pilots_ = std::vector<scenarios::OptionValues>(1);
     const std::function<void(double)>& show_progress_;
-    campaign::Trials change_ = trials_with(options_.guest);
-    campaign::Trials excused_base_ = trials_with(options_.base);
+    Trials change_ = trials_with(options_.guest);
+    Trials excused_base_ = trials_with(options_.base);
     UnexcusedBase base_{excused_base_};
     std::list<Suspect> suspects_;
     std::set<std::string> shown_ids_;  // that have an example
@@ -205,7 +205,7 @@ class CalmComparison {
 
 }  // namespace
 
-CalmRuns compare_calm_runs(const campaign::Runs& search, std::uint64_t count,
+CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress) {
     CalmComparison comparison(search, show_progress);
     if (!comparison.fit_to_base())
@@ -213,4 +213,4 @@ CalmRuns compare_calm_runs(const campaign::Runs& search, std::uint64_t count,
     return comparison.run(search.plan().seeds->first, count);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::campaign

@@ -12,7 +12,7 @@
 #include "scenarios/verdict/tally.hpp"
 #include "tools/whitewater/options/command_options.hpp"
 
-namespace whitewater::campaign {
+namespace whitewater::tools {
 
 // If there is only one run, the files show it. Of many runs, they show the first that failed, or
 // else the first with the bug that its scenario expects. --explain explains the same run.
@@ -23,7 +23,7 @@ class RunFiles {
     enum class Rank : std::uint8_t { the_only_one, shows_the_bug, failed };
 
     // `options` must outlive this object.
-    explicit RunFiles(const tools::RunCommandOptions& options) : options_(options) {}
+    explicit RunFiles(const RunCommandOptions& options) : options_(options) {}
 
     // Returns the binary trace of a run of options.scenarios. It is empty if the run cannot be
     // recorded, because its first event ended the process.
@@ -65,18 +65,12 @@ class RunFiles {
                                                          const sim::Trace& trace,
                                                          const explain::Explanation& explanation);
 
-    const tools::RunCommandOptions& options_;
+    const RunCommandOptions& options_;
     std::optional<std::pair<scenarios::RunId, Bytes>> kept_;
     std::optional<Rank> written_;
     std::optional<std::pair<scenarios::RunId, std::vector<scenarios::TestedFault>>> tested_;
     bool prints_needed_faults_ = options_.explain;
 };
-
-// Returns what the replay page says about a run.
-scenarios::ReplayReport replay_report_of(const sim::Trace& trace,
-                                         const scenarios::RunResult& result,
-                                         const explain::Explanation& explanation,
-                                         const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 explain::Explanation explanation_of(const sim::Trace& trace);
@@ -85,4 +79,4 @@ explain::Explanation explanation_of(const sim::Trace& trace);
 // the stacks of threads, and the notes on relaxed or skipped checks (exemptions).
 scenarios::RunResult without_verbose_details(scenarios::RunResult result);
 
-}  // namespace whitewater::campaign
+}  // namespace whitewater::tools

@@ -1,5 +1,5 @@
 // Writes the trace and the replay page of a run.
-#include "scenarios/campaign/save/run_files.hpp"
+#include "tools/whitewater/run/run_files.hpp"
 
 #include <fmt/format.h>
 
@@ -22,7 +22,7 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
-namespace whitewater::campaign {
+namespace whitewater::tools {
 
 using scenarios::RunResult;
 using scenarios::Scenario;
@@ -30,7 +30,7 @@ using scenarios::Scenario;
 namespace {
 
 void write(const std::string& name, std::string_view contents, const std::string& remark) {
-    if (tools::write_output(name, contents)) tools::print_err("wrote {} ({})\n", name, remark);
+    if (write_output(name, contents)) print_err("wrote {} ({})\n", name, remark);
 }
 
 // Writes the Raft's standard error to TRACE.stderr, unless the trace goes to a device or a pipe.
@@ -75,8 +75,7 @@ std::string added_name(const scenarios::Finding& finding) {
 
 // Returns the lines of the short explanation.
 std::string account_of(const RunResult& result, const sim::Trace& trace,
-                       const explain::Explanation& explanation,
-                       const tools::RunCommandOptions& options) {
+                       const explain::Explanation& explanation, const RunCommandOptions& options) {
     auto opening = short_explanation(result.findings, trace, explanation);
     if (options.explain) {
         // The cause follows under its own heading.
@@ -86,7 +85,7 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
         const scenarios::Finding& first = result.findings.front();
         opening.losses = {first.summary.empty() ? first.sentence : first.summary};
     }
-    return to_text(opening, 2, tools::explanation_width());
+    return to_text(opening, 2, explanation_width());
 }
 
 }  // namespace
@@ -94,16 +93,17 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
 // The result of this run is known, so its recording may outlast Ctrl-C for a moment.
 const Bytes& RunFiles::binary(scenarios::RunId run) {
     if (!kept_ || kept_->first != run)
-        keep(run, trace_of(options_.scenarios, run_options(options_.simulation),
-                           {run.scenario, run.seed, host::is_grace_over}));
+        keep(run, campaign::trace_of(options_.scenarios, campaign::run_options(options_.simulation),
+                                     {run.scenario, run.seed, host::is_grace_over}));
     return kept_->second;
 }
 
 const std::vector<scenarios::TestedFault>& RunFiles::faults_of(
     scenarios::RunId run, const sim::Trace& trace, const explain::Explanation& explanation) {
     if (!tested_ || tested_->first != run)
-        tested_ = {run, experiment_with_faults(trace, explanation, options_.scenarios[run.scenario],
-                                               run_options(options_.simulation))};
+        tested_ = {run, campaign::experiment_with_faults(
+                            trace, explanation, options_.scenarios[run.scenario],
+                            campaign::run_options(options_.simulation))};
     return tested_->second;
 }
 
@@ -122,31 +122,32 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     write_standard_error(options_.trace_file, result.standard_error);
     const Bytes& trace = binary({result.seed, scenario});
     if (trace.empty()) {
-        tools::print_err(
-            "cannot record seed {}, because {}\n", result.seed,
-            host::is_grace_over() ? "of the interrupt" : "its first event ended the process");
+        print_err("cannot record seed {}, because {}\n", result.seed,
+                  host::is_grace_over() ? "of the interrupt" : "its first event ended the process");
         return;
     }
     if (!options_.trace_file.empty())
         write_trace(trace, fmt::format("{}{} events", run_remark, result.figures.records));
     if (options_.html_file.empty()) return;
-    const sim::Trace events = trace_in(trace);
+    const sim::Trace events = campaign::trace_in(trace);
     const explain::Explanation explanation = explanation_of(events);
-    scenarios::ReplayReport report = replay_report_of(events, result, explanation, reproduction);
+    scenarios::ReplayReport report =
+        campaign::replay_report_of(events, result, explanation, reproduction);
     report.faults = faults_of({result.seed, scenario}, events, explanation);
-    campaign::write(options_.html_file, replay_page(trace, report),
-                    run_remark + "open it in a browser");
+    tools::write(options_.html_file, campaign::replay_page(trace, report),
+                 run_remark + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
     const std::string& file = options_.trace_file;
-    if (!file.ends_with(".jsonl")) return campaign::write(file, as_text(trace), remark);
+    if (!file.ends_with(".jsonl")) return tools::write(file, as_text(trace), remark);
     // The text repeats each value that was read, so it may be far larger than the trace.
     host::FileWriter writer(file);
-    sim::write_jsonl(trace_in(trace), [&writer](std::string_view text) { writer.write(text); });
+    sim::write_jsonl(campaign::trace_in(trace),
+                     [&writer](std::string_view text) { writer.write(text); });
     if (const std::string problem = writer.commit(); !problem.empty())
-        return tools::print_unwritten(problem);
-    tools::print_err("wrote {} ({})\n", file, remark);
+        return print_unwritten(problem);
+    print_err("wrote {} ({})\n", file, remark);
 }
 
 std::string RunFiles::unwritten_files() const {
@@ -155,20 +156,11 @@ std::string RunFiles::unwritten_files() const {
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
 }
 
-scenarios::ReplayReport replay_report_of(const sim::Trace& trace, const RunResult& result,
-                                         const explain::Explanation& explanation,
-                                         const std::string& reproduction) {
-    scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
-    report.verdict = result.verdict;
-    report.reproduction = reproduction;
-    return report;
-}
-
 explain::Explanation explanation_of(const sim::Trace& trace) {
     Result<scenarios::Judgement> judged =
         scenarios::judge(trace, trace.scenario_file, scenarios::ExplainMode::with_explanation);
     if (!judged) return {};
-    tools::report_refuted_steps(judged->explanation);
+    campaign::note_refuted_steps(judged->explanation, console());
     return std::move(judged->explanation);
 }
 
@@ -181,13 +173,13 @@ RunResult without_verbose_details(RunResult result) {
 
 std::optional<sim::Trace> RunFiles::trace_to_explain(scenarios::RunId run) {
     if (!options_.explain || binary(run).empty()) return std::nullopt;
-    return trace_in(binary(run));
+    return campaign::trace_in(binary(run));
 }
 
 void RunFiles::explain(scenarios::RunId run) {
     if (const std::optional<sim::Trace> trace = trace_to_explain(run))
-        tools::print_lines(tools::to_text(explanation_of(*trace), *trace,
-                                          tools::title_of_explanation(!trace->findings.empty())));
+        print_lines(to_text(explanation_of(*trace), *trace,
+                            title_of_explanation(!trace->findings.empty())));
 }
 
 // Prints a failed run: its findings, how it came about, and the command that repeats it. The
@@ -200,7 +192,7 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     sim::Trace trace;
     explain::Explanation explanation;
     if ((options_.explain || is_worth_recording(result)) && !binary(run).empty()) {
-        trace = trace_in(binary(run));
+        trace = campaign::trace_in(binary(run));
         if (options_.explain || has_same_failure(trace, result))
             explanation = explanation_of(trace);
     }
@@ -209,19 +201,18 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     // there is nothing to explain.
     if (!options_.digest.verbose && !gravity_of(first).empty())
         words.account = account_of(result, trace, explanation, options_);
-    tools::print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
+    print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
-        tools::print_lines(
-            tools::to_text(explanation, trace, tools::title_of_explanation(/*failed=*/true)));
+        print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));
     else if (options_.digest.verbose)
-        tools::print_lines(tools::cause_lines(explanation, trace));
+        print_lines(cause_lines(explanation, trace));
     if (prints_needed_faults_ && has_same_failure(trace, result)) {
-        tools::flush_output();
+        flush_output();
         const std::string lines =
-            to_text(faults_of(run, trace, explanation), trace, tools::explanation_width());
-        if (!lines.empty()) tools::print_lines("the faults\n" + lines);
+            to_text(faults_of(run, trace, explanation), trace, explanation_width());
+        if (!lines.empty()) print_lines("the faults\n" + lines);
     }
-    tools::print_wrapped("reproduce with\n  " + command + "\n");
+    print_wrapped("reproduce with\n  " + command + "\n");
 }
 
-}  // namespace whitewater::campaign
+}  // namespace whitewater::tools
