@@ -71,8 +71,8 @@ class Checker {
         report_with(check, {}, describe);
     }
 
-    ObservedCluster& cluster_;
-    Ledger& ledger_;
+    ObservedCluster& cluster_;  // NOLINT(readability-identifier-naming): private to the subjects
+    Ledger& ledger_;            // NOLINT(readability-identifier-naming)
 
   private:
     void add_to_ledger(Check check, Excuse excuse, ViolationDetails details);
