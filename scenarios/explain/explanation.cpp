@@ -119,9 +119,8 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
         });
     }
     if (!explanation.is_decision) explanation.rule.clear();
-    if (explanation.is_decision)
-        explanation.decision =
-            explanation.gist + (explanation.rule.empty() ? "" : " ") + explanation.rule;
+    if (explanation.is_decision) explanation.decision = explanation.gist;
+    if (!explanation.rule.empty()) explanation.decision += " " + explanation.rule;
     if (cause == steps.end()) cause = first_with(shows_the_failure);
     if (!steps.empty()) explanation.cause = (cause == steps.end() ? steps.back() : *cause).seq();
 }
@@ -226,6 +225,10 @@ void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
     all.insert(later, added);
 }
 
+bool has_sentence_about(sim::Seq event, const std::vector<Sentence>& all) {
+    return std::ranges::any_of(all, [&](const Sentence& told) { return told.events[0] == event; });
+}
+
 bool names_line(const Statement& statement) {
     return std::ranges::any_of(statement.facts, [](const CitedFact& fact) {
         const auto* cited = std::get_if<CitedEvent>(&fact);
@@ -289,10 +292,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     std::vector<Sentence>& all = explanation.sentences;
     for (Sentence& sentence : sentences_of(story, trace)) {
         sentence.abridged = "";  // a report shows the files in a section of their own
-        const auto tells_it = [&](const Sentence& told) {
-            return told.events[0] == sentence.events[0];
-        };
-        if (sentence.events.size() > 1 || std::ranges::none_of(all, tells_it))
+        if (sentence.events.size() > 1 || !has_sentence_about(sentence.events[0], all))
             insert_in_order(sentence, all);
     }
     std::optional<Sentence> lead = start_in_other_version(trace);
@@ -340,8 +340,7 @@ void mark_described_event(Explanation& explanation, const TraceIndex& index) {
     const std::string words = index.happened(described).text;
     if (check == raft::Check::latest_configuration && !index.is(described, TraceKind::configured))
         explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
-    const auto tells_it = [&](const Sentence& told) { return told.events[0] == described; };
-    if (std::ranges::none_of(explanation.sentences, tells_it))
+    if (!has_sentence_about(described, explanation.sentences))
         insert_in_order({words, {described}}, explanation.sentences);
 }
 
@@ -355,7 +354,7 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     std::vector<Step> steps = ExplanationBuilder(index, {violations, detected.history}).build();
     const raft::Violation* grave = first_serious_violation(violations);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
-    const decisions::TraceQueries run(trace, index, detected.findings);
+    const decisions::TraceQueries run(index, detected.findings);
     if (grave != nullptr && is_fault_of_voters(*grave, index) && explanation.cause == grave->event)
         withdraw_blame(explanation);
     mark_described_event(explanation, index);

@@ -91,10 +91,11 @@ class FileHistory {
         std::set<std::size_t> shown;
         // Shows the last row up to the event, with `before` earlier rows and `after` later ones.
         const auto show = [&](Seq event, std::size_t before, std::size_t after) {
-            std::size_t end = 0;
-            while (end < rows_.size() && rows_[end].event <= event) ++end;
-            for (std::size_t i = end - std::min(end, before + 1); end > 0 && i < end + after; ++i)
-                if (i < rows_.size()) shown.insert(i);
+            const auto later = std::ranges::upper_bound(rows_, event, {}, &FileStory::Row::event);
+            if (later == rows_.begin()) return;
+            const auto row = static_cast<std::size_t>(later - rows_.begin()) - 1;
+            const std::size_t last = std::min(row + after, rows_.size() - 1);
+            for (std::size_t i = row - std::min(row, before); i <= last; ++i) shown.insert(i);
         };
         // An event that never happened is 0, and shows no row.
         const Seq last_event = trace_.records.size();

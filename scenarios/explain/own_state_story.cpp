@@ -63,8 +63,7 @@ class OwnStateStory {
     }
 
     bool is_involved(Seq seq) const {
-        const NodeSet own =
-            NodeSet::of(trace_.event(seq).node) | trace_.details(seq).nodes(sim::DetailKey::nodes);
+        const NodeSet own = NodeSet::of(trace_.event(seq).node) | trace_.nodes(seq);
         return !(own & involved_ & trace_.servers()).is_empty();
     }
 
@@ -83,9 +82,7 @@ class OwnStateStory {
         if (of_kind(requested, forced)(event)) return Topic::request;
         if (trace_.is_election(event.seq)) return Topic::election;
         const Call* call = has_kind(event, result) ? trace_.call(event.op) : nullptr;
-        if (call != nullptr &&
-            kv::OperationKind{trace_.event(call->invoke).label} != kv::OperationKind::get)
-            return Topic::write;
+        if (call != nullptr && !call->is_read) return Topic::write;
         if (!involved_.contains(event.node)) return std::nullopt;
         if (has_kind(event, snapshot_loaded)) return Topic::snapshot;
         return has_kind(event, stalled) ? std::optional(Topic::stall) : std::nullopt;
@@ -95,12 +92,9 @@ class OwnStateStory {
     // so for a crash, a pause, and a repair, and for the faults of `elect`, which the election
     // shows.
     bool is_shown_elsewhere(const Record& fault) const {
-        const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& event) {
-            return event.kind == Kind::fault_on && event.a == fault.a;
-        });
-        return begin == 0 || trace_.begins<Crash, Pause>(begin) ||
-               sim::row_of(trace_.event(begin)).course == FaultRow::Course::repairs ||
-               trace_.is(trace_.event(begin).cause, StepKind::elect);
+        const Seq begin =
+            trace_.previous(EventPattern{Kind::fault_on}.at_index(fault.a), fault.seq);
+        return begin == 0 || trace_.is_shown_by_other_events(begin);
     }
 
     // Returns the sentence about one event in the story of a server whose state machine we can't
@@ -118,7 +112,7 @@ class OwnStateStory {
                    (event.term == 0 ? "." : fmt::format(" of term {}.", raft::Term{event.term}));
         if (kv::is_request_to_force(event))
             return fmt::format("An operator gave up all members but {}.",
-                               list_of(trace_.details(event.seq).nodes(sim::DetailKey::nodes)));
+                               list_of(trace_.nodes(event.seq)));
         if (has_kind(event, TraceKind::forced))
             return fmt::format("A new cluster began with the disk of {}.", node);
         if (precedes_new_cluster(event)) return node + "'s process ended.";
@@ -209,14 +203,12 @@ Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violat
     const std::uint64_t missed_position =
         failure.events.size() > 1
             ? trace.event(failure.events[1]).a + 1
-            : trace.details(violation.event).find(TraceDetail::from_position).value_or(0);
-    for (Seq seq = 1; seq < violation.event; ++seq) {
-        if (!trace.is(seq, TraceKind::observed) || trace.event(seq).a != missed_position ||
-            sequence(seq) != sequence(violation.event))
-            continue;
-        failure.events.push_back(seq);
-        break;
-    }
+            : trace.details(violation.event).number(TraceDetail::from_position);
+    const EventPattern observations = does(nobody, TraceKind::observed).at_index(missed_position);
+    Seq first = trace.next(observations, 0);
+    while (first != 0 && sequence(first) != sequence(violation.event))
+        first = trace.next(observations, first);
+    if (first != 0 && first < violation.event) failure.events.push_back(first);
     return failure;
 }
 

@@ -117,6 +117,22 @@ class NodeSet {
     constexpr Iterator begin() const { return {words_[0], words_[1]}; }
     constexpr Iterator end() const { return {0, 0}; }
 
+    // Returns the members that pass the test.
+    constexpr NodeSet where(auto test) const {
+        NodeSet passed;
+        for (const NodeId id : *this)
+            if (test(id)) passed.insert(id);
+        return passed;
+    }
+    constexpr bool any_of(auto test) const {
+        for (const NodeId id : *this)
+            if (test(id)) return true;
+        return false;
+    }
+    constexpr bool all_of(auto test) const {
+        return !any_of([&](NodeId id) { return !test(id); });
+    }
+
   private:
     constexpr NodeSet(std::uint64_t low, std::uint64_t high) : words_{low, high} {}
     static constexpr std::uint64_t bit(NodeId id) { return std::uint64_t{1} << (id.value & 63); }

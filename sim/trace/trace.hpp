@@ -81,7 +81,8 @@ class Details {
         const std::span<const Detail> found = with(static_cast<DetailKey>(key));
         return found.empty() ? std::nullopt : std::optional(found.front().value);
     }
-    // These return an empty set or list if the event doesn't have the detail.
+    // These return 0, an empty set, or an empty list if the event doesn't have the detail.
+    std::uint64_t number(auto key) const { return find(key).value_or(0); }
     template <class Key>
     NodeSet nodes(Key key) const {
         return groups_in(with(static_cast<DetailKey>(key))).back();

@@ -132,7 +132,7 @@ raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {
         if (has_kind(event, TraceKind::recovered)) break;
         if (!has_kind(event, TraceKind::members)) continue;
         const auto count = [details = trace.details_of(event.seq)](TraceDetail key) {
-            return static_cast<std::uint32_t>(details.find(key).value_or(0));
+            return static_cast<std::uint32_t>(details.number(key));
         };
         if (count(TraceDetail::of_voters) != 0)
             sizes.push_back({count(TraceDetail::of_voters), count(TraceDetail::to_elect),

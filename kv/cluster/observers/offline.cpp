@@ -166,10 +166,6 @@ class OfflineJudge {
         CHECK(event.a > 0 || !changes_log, "event {} changes a log at index 0", event.seq);
     }
 
-    static raft::EntryId entry_of(const sim::Record& event) {
-        return {raft::Term{event.term}, raft::Index{event.a}};
-    }
-
     // Does what OperationTracker::applied does live (§6.3): only the first server to apply an index
     // counts.
     void check_exactly_once(const sim::Record& event) {
@@ -190,14 +186,12 @@ class OfflineJudge {
     // Older traces lack the details of these two.
     void add_read(const sim::Record& event) {
         const sim::Details details = trace_.details_of(event.seq);
-        const auto index = [&](TraceDetail key) {
-            return raft::Index{static_cast<std::uint64_t>(details.find(key).value_or(0))};
-        };
         if (details.is_empty()) return;
-        safety_.read_served(
-            {event.node, index(TraceDetail::read_index), index(TraceDetail::acknowledged),
-             details.find(TraceDetail::read_arrived).value_or(0)},
-            event.time, event.seq);
+        safety_.read_served({event.node,
+                             {details.number(TraceDetail::read_index)},
+                             {details.number(TraceDetail::acknowledged)},
+                             details.number(TraceDetail::read_arrived)},
+                            event.time, event.seq);
     }
 
     void add_request(const sim::Record& event) {
@@ -209,13 +203,13 @@ class OfflineJudge {
 
     void add_observed(const sim::Record& event) {
         const sim::Details details = trace_.details_of(event.seq);
-        const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
         const std::string text(trace_.text_of(event.seq));
         const std::size_t space = text.find(' ');
-        safety_.observed({event.node, text.substr(0, space), event.a, event.b,
-                          text.substr(space + 1), number(TraceDetail::subscriber),
-                          number(TraceDetail::from_position), number(TraceDetail::progress) != 0},
-                         event.time, event.seq);
+        safety_.observed(
+            {event.node, text.substr(0, space), event.a, event.b, text.substr(space + 1),
+             details.number(TraceDetail::subscriber), details.number(TraceDetail::from_position),
+             details.number(TraceDetail::progress) != 0},
+            event.time, event.seq);
     }
 
     void add_call(const sim::Record& event, std::string_view text) {
@@ -233,7 +227,7 @@ class OfflineJudge {
         const bool was_written = event.term != 0 && response->outcome == Outcome::ok;
         if (!was_written) return;
         check_index(event);
-        const raft::EntryId entry{raft::Term{event.term}, raft::Index{event.a}};
+        const raft::EntryId entry = entry_of(event);
         const linearizability::History& history = judgement_.history;
         if (history.operations()[history.index_of(event.op)].request.kind == OperationKind::get)
             safety_.acknowledged_read(entry, event.peer, event.time, event.seq);

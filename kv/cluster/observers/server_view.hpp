@@ -38,7 +38,8 @@ class ServerView : public ServerState {
     // Returns the term of the log entry at `index`, even if a snapshot has replaced it; 0 if there
     // is none.
     raft::Term term_at(raft::Index index) const { return log_.term_at(index); }
-    raft::EntryId last_entry() const { return {term_at(last), last}; }
+    raft::EntryId entry_at(raft::Index index) const { return {term_at(index), index}; }
+    raft::EntryId last_entry() const { return entry_at(last); }
     const raft::TermRuns& log() const { return log_; }
     // Returns the index at which its log ended when it became leader.
     raft::Index inherited() const { return inherited_; }

@@ -50,6 +50,11 @@ ResultWord word_for(OperationKind kind, const OperationResult& result);
 // text of the `result` event.
 std::optional<Response> response_of(ResultWord word, std::string_view text);
 
+// Returns the ID of the entry that a `proposed`, `appended`, `applied` or `result` event names.
+inline raft::EntryId entry_of(const sim::Record& event) {
+    return {raft::Term{event.term}, raft::Index{event.a}};
+}
+
 // Returns the term of the sender's last entry if the message is a fetch, and nullopt otherwise.
 //
 // In KRaft, followers pull entries. A fetch does the work of an AppendEntries reply, so it has that

@@ -63,7 +63,7 @@ void Situation::follow(const sim::Record& event, std::string_view) {
 
 void Situation::follow_details(sim::Details of_last_event) {
     if (new_fault_ == 0) return;
-    const std::uint64_t delay = of_last_event.find(sim::DetailKey::by_us).value_or(0);
+    const std::uint64_t delay = of_last_event.number(sim::DetailKey::by_us);
     faults_[std::exchange(new_fault_, 0)] = Duration{static_cast<std::int64_t>(delay)};
 }
 

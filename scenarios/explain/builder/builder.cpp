@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "sim/trace/fault_events.hpp"
 
@@ -14,13 +15,6 @@ namespace {
 
 constexpr std::size_t max_steps = 14;
 constexpr std::size_t min_steps = 5;
-
-// Some fault events end a fault, and others cause a crash or a pause, which has an event of its
-// own. The drops with which `elect` helps its candidate are part of that step.
-bool is_shown_by_other_events(const TraceIndex& trace, Seq fault) {
-    return sim::row_of(trace.event(fault)).course == FaultRow::Course::repairs ||
-           trace.begins<Crash, Pause>(fault) || trace.is(trace.event(fault).cause, StepKind::elect);
-}
 
 }  // namespace
 
@@ -58,18 +52,17 @@ void ExplanationBuilder::add_client_view() {
 Statement ExplanationBuilder::unnoticed() {
     const Seq last = trace_.last();
     const auto is_held = [&](Seq event) {
-        for (const NodeId server : trace_.servers())
-            if (trace_.has_entry(server, entry_of(trace_.event(event)), last)) return true;
-        return false;
+        const EntryId entry = entry_of(trace_.event(event));
+        return trace_.servers().any_of(
+            [&](NodeId id) { return trace_.has_entry(id, entry, last); });
     };
     std::set<Seq> lost;  // the acknowledgments
     for (const Call& call : trace_.calls()) {
         const Record& result = trace_.event(call.result);
-        const bool is_acknowledged_write =
-            kv::OperationKind{trace_.event(call.invoke).label} != kv::OperationKind::get &&
-            (ResultWord{result.label} == ResultWord::ok ||
-             ResultWord{result.label} == ResultWord::value) &&
-            result.term != 0;
+        const ResultWord word{result.label};
+        const bool is_acknowledged_write = !call.is_read &&
+                                           (word == ResultWord::ok || word == ResultWord::value) &&
+                                           result.term != 0;
         if (is_acknowledged_write && !is_held(call.result) &&
             std::ranges::none_of(call.proposals, is_held))
             lost.insert(call.result);
@@ -106,23 +99,20 @@ void ExplanationBuilder::add_context() {
         first = std::min(first, step.seq());
         explained.insert(step.seq());
     }
+    // Merging the steps is slow, so this counts them again only if one was added.
+    auto has_enough = [this, counted = std::size_t{0}]() mutable {
+        const std::size_t size = steps_.all().size();
+        return std::exchange(counted, size) != size && steps_.in_order().size() >= min_steps;
+    };
     std::set<std::uint64_t> ended;  // faults, by their ordinals
-    const auto add_if_notable = [&](Seq seq) {
+    for (Seq seq = first; seq >= 1 && !has_enough(); --seq) {
         const Record& event = trace_.event(seq);
         if (event.kind == Kind::fault_off) ended.insert(event.a);
-        if (explained.contains(seq)) return;
+        if (explained.contains(seq)) continue;
         const bool is_active_fault = event.kind == Kind::fault_on && !ended.contains(event.a) &&
-                                     !is_shown_by_other_events(trace_, seq);
+                                     !trace_.is_shown_by_other_events(seq);
         if (trace_.is_election(seq)) add_election(seq, context);
         if (is_active_fault || is_notable(seq)) add_event(context, seq);
-    };
-    std::size_t known = 0;  // steps when `count` was determined
-    std::size_t count = 0;  // after merging
-    for (Seq seq = first; seq >= 1; --seq) {
-        if (known != steps_.all().size()) count = steps_.in_order().size();
-        known = steps_.all().size();
-        if (count >= min_steps) return;
-        add_if_notable(seq);
     }
 }
 

@@ -51,7 +51,6 @@ class ExplanationBuilder {
     bool is_notable(Seq seq) const;
 
     // violations.cpp: violations that the safety checkers found, and the evidence for them
-    static bool is_about(const raft::Violation& found, EntryId entry);
     void add_violations();
     void add_later_violations(const raft::Violation& first);
     void add_violation(const raft::Violation& found);
@@ -97,7 +96,6 @@ class ExplanationBuilder {
     void add_repeated_executions(const linearizability::Violation& violation);
     void add_all_executions(Seq again);
     void add_retry(const Call& call, Seq first, Seq again);
-    Seq request_of(Seq proposed) const;
     void add_first_execution(Seq applied);
 
     // operations.cpp: answers that cannot be linearized
@@ -116,7 +114,6 @@ class ExplanationBuilder {
     void add_expiry(const Call& call);
     void add_stranded_write(Seq proposal, Seq end);
     bool is_related(const Call& call) const;
-    bool is_vacuous() const;
     Statement fate_of(const Call& call);
     Seq last_copy_lost_at(const Call& call);
 
@@ -163,10 +160,6 @@ Statement verdict_of(const TraceIndex& trace);
 
 // circumstances.cpp: what a server knew and held when it acted
 
-// Returns the last step of the scenario up to the event; 0 if there is none.
-Seq step_before(const TraceIndex& trace, Seq seq);
-// Returns the end of the server's log after the event.
-EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq);
 // Returns the end of the last snapshot that the server took or loaded since it started.
 Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq);
 // Returns true if entries, a heartbeat, or a snapshot arrive with the event.
@@ -227,12 +220,6 @@ std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call);
 Statement disk_at(const TraceIndex& trace, Seq seq);
 // Tells the state with which a server restarted, and how that differs from what its disk had held.
 std::vector<Statement> restart_at(const TraceIndex& trace, Seq recovered);
-
-// story.cpp: the events that connect the steps of a scenario with its failure
-
-// Adds to the explanation `steps` what the scenario's steps did up to the event `horizon`, and the
-// last elections, crashes, restarts, and changes of members. Adds no event that `steps` has.
-void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps);
 
 // story.cpp: weaves the steps of the scenario into an explanation
 

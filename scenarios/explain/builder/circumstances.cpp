@@ -89,23 +89,13 @@ bool is_written(const TraceIndex& trace, NodeId server, EntryId entry, Seq seq) 
 
 // Returns true if the running servers whose logs end no later than `last` are a majority.
 bool could_win(TraceIndex& trace, EntryId last, Seq seq) {
-    NodeSet voters;
-    for (const NodeId voter : trace.servers())
-        if (trace.server(voter, seq).is_up && last_entry(trace, voter, seq) <= last)
-            voters.insert(voter);
-    return trace.members(seq).is_met_by(voters);
+    const auto would_vote = [&](NodeId voter) {
+        return trace.server(voter, seq).is_up && trace.server(voter, seq).last_entry() <= last;
+    };
+    return trace.members(seq).is_met_by(trace.servers().where(would_vote));
 }
 
 }  // namespace
-
-Seq step_before(const TraceIndex& trace, Seq seq) {
-    while (seq > 0 && !trace.is(seq, TraceKind::step)) --seq;
-    return seq;
-}
-
-EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
-    return trace.server(server, seq).last_entry();
-}
 
 Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq) {
     using enum TraceKind;
@@ -245,7 +235,7 @@ Statement copies_of(TraceIndex& trace, EntryId entry, Seq seq) {
 // Such a leader can't know which other entries of earlier terms are committed.
 std::optional<Statement> no_commit_in_term(TraceIndex& trace, Seq seq) {
     const CitedState state = trace.state(trace.event(seq).node, seq);
-    const EntryId known{trace.server(state.node, seq).term_at(state.committed), state.committed};
+    const EntryId known = trace.server(state.node, seq).entry_at(state.committed);
     if (state.role != raft::Role::leader || known.term == Term{} || known.term >= state.term)
         return std::nullopt;
     Statement early = trace.about(seq, Topic::detail);
@@ -273,7 +263,7 @@ std::optional<Statement> old_term_commit(TraceIndex& trace, EntryId entry, Seq c
         trace.server(event.node, committed).term_at(Index{event.a}) >= leader.term)
         return std::nullopt;
     for (const NodeId rival : trace.servers()) {
-        const EntryId last = last_entry(trace, rival, committed);
+        const EntryId last = trace.server(rival, committed).last_entry();
         const bool is_ahead = trace.server(rival, committed).is_up && last.term > entry.term;
         if (!is_ahead || trace.has_entry(rival, entry, committed) ||
             !could_win(trace, last, committed))

@@ -29,12 +29,9 @@ Ballots ballots_of(const TraceIndex& trace, Seq election) {
     Ballots ballots{won.node, {}, {}, {}, {}, {}, {}};
     for (const NodeId voter : trace.servers()) {
         const TraceKind kind = voter == won.node ? TraceKind::voted : TraceKind::vote_sent;
-        const Seq vote = trace.next(voter, 0, [&](const Record& event) {
-            return has_kind(event, kind) && event.peer == won.node && event.term == won.term;
-        });
-        const bool has_voted = vote != 0 && vote < election;
-        if (has_voted) ballots.uncounted.insert(voter);
         const EventPattern votes = does(voter, kind).with(won.node).in_term(won.term);
+        const bool has_voted = trace.previous(votes, election - 1) != 0;
+        if (has_voted) ballots.uncounted.insert(voter);
         ballots.facts.push_back((has_voted ? some : none)(votes, 0, election));
     }
     for (Seq seq = start + 1; seq <= election; ++seq) {
@@ -125,7 +122,7 @@ Statement rival_elections(const TraceIndex& trace, Seq earlier, Seq later) {
 
 // Cites the end of the server's log after the event, and returns it in words.
 std::string end_of_log(TraceIndex& trace, NodeId server, Seq seq, Statement& statement) {
-    const EntryId last = last_entry(trace, server, seq);
+    const EntryId last = trace.server(server, seq).last_entry();
     statement.cite(trace.state(server, seq));
     if (last.index == Index{}) return "was empty";
     statement.cite(EntryCopy{server, last, seq, Presence::in_log});
@@ -142,9 +139,9 @@ Statement vote_at(TraceIndex& trace, Seq seq, const Record& request) {
              {trace.cite(request.seq, gets(voter, MessageKind::request_vote)
                                           .with(trace.event(seq).peer)
                                           .in_term(trace.event(seq).term))});
-    const EntryId offered = last_entry(trace, candidate, request.msg);
+    const EntryId offered = trace.server(candidate, request.msg).last_entry();
     const std::string candidates_log = end_of_log(trace, candidate, request.msg, vote);
-    const EntryId own = last_entry(trace, voter, request.seq);
+    const EntryId own = trace.server(voter, request.seq).last_entry();
     const std::string voters_log = end_of_log(trace, voter, request.seq, vote);
     vote.entries = {own, offered};
     vote.say(fmt::format("{}'s log {}, and {}'s own {}", name_of(candidate), candidates_log,
@@ -196,23 +193,19 @@ Statement election_at(const TraceIndex& trace, Seq election, Seq first_violation
 
 std::vector<Statement> votes_for(TraceIndex& trace, Seq election) {
     const Record& won = trace.event(election);
-    const auto is_of_election = [&](const Record& event) {
-        return event.peer == won.node && event.term == won.term;
-    };
     std::vector<Statement> votes;
     for (const NodeId voter : trace.servers() - NodeSet::of(won.node)) {
         const Seq vote = trace.next(voter, 0, [&](const Record& event) {
-            return is_of_election(event) && of_kind(TraceKind::voted, TraceKind::vote_sent)(event);
+            return event.peer == won.node && event.term == won.term &&
+                   of_kind(TraceKind::voted, TraceKind::vote_sent)(event);
         });
         // For a server that never voted for the winner, `vote` is 0, and so is the request's.
-        const Record& request = trace.event(trace.previous(voter, vote, [&](const Record& event) {
-            return is_of_election(event) && event.kind == Kind::deliver &&
-                   MessageKind{event.label} == MessageKind::request_vote;
-        }));
+        const EventPattern requests = gets(voter, MessageKind::request_vote).with(won.node);
+        const Record& request = trace.event(trace.previous(requests.in_term(won.term), vote));
         if (request.seq == 0 || vote > election) continue;
         // n2's log ends in term 2, but its request says term 17. The voter has to believe that.
         const auto stated_term = trace.details(request.msg).find(TraceDetail::last_term);
-        if (stated_term > last_entry(trace, won.node, request.msg).term.value) continue;
+        if (stated_term > trace.server(won.node, request.msg).last_entry().term.value) continue;
         votes.push_back(vote_at(trace, vote, request));
     }
     return votes;
@@ -223,8 +216,8 @@ void ExplanationBuilder::add_election(Seq election, Step::Importance importance)
     if (importance == context) return;
     add_last(TraceKind::configured, trace_.event(election).node, election);
     // Find the step `elect` that brought about the election. No other step runs before it is over.
-    if (const Seq step = step_before(trace_, election); trace_.is(step, StepKind::elect))
-        add_event(detail, step);
+    const Seq step = trace_.previous(does(nobody, TraceKind::step), election);
+    if (trace_.is(step, StepKind::elect)) add_event(detail, step);
     for (const Record& counted : ballots_of(trace_, election).miscounts)
         add_miscounted_vote(counted);
 }
@@ -307,11 +300,8 @@ void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {
     }
     for (std::size_t i = 0; i < votes.size(); ++i) {
         const Seq end = i + 1 < votes.size() ? votes[i + 1] : trace_.last();
-        const NodeId candidate = trace_.event(votes[i]).peer;
-        const Seq sent = trace_.next(voter, votes[i], [&](const Record& each) {
-            return has_kind(each, TraceKind::vote_sent) && each.term == term.value &&
-                   each.peer == candidate;
-        });
+        const EventPattern sending = does(voter, TraceKind::vote_sent).in_term(term.value);
+        const Seq sent = trace_.next(sending.with(trace_.event(votes[i]).peer), votes[i]);
         const Seq vote = sent != 0 && sent < end ? sent : votes[i];
         steps_.add(detail, {trace_.happened(vote), disk_at(trace_, vote)});
         if (i + 1 == votes.size()) return;

@@ -89,11 +89,8 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
     if (!is_election && !is_end && !is_commitment) return;
     const NodeSet relevant = is_end ? trace_.servers() : NodeSet::of(record.node);
     const auto is_lost = [&](EntryId entry) {
-        for (const NodeId server : relevant) {
-            const bool must_have = !is_commitment || entry.index.value <= record.a;
-            if (must_have && !trace_.has_entry(server, entry, seen)) return true;
-        }
-        return false;
+        if (is_commitment && entry.index.value > record.a) return false;
+        return !relevant.all_of([&](NodeId id) { return trace_.has_entry(id, entry, seen); });
     };
     Seq relied_on = 0;
     EntryId lost;
@@ -114,7 +111,7 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
     // only if a violation names it, and then only briefly.
     const std::vector<raft::Violation>& all = detected_.findings.all();
     const bool is_named = std::ranges::any_of(all, [&](const raft::Violation& each) {
-        return each.event == seen && is_about(each, lost);
+        return each.event == seen && std::ranges::contains(each.entries, lost);
     });
     if (!is_named) return;
     add_event(context, proposed_at(lost));
@@ -128,9 +125,9 @@ std::vector<std::pair<Seq, EntryId>> ExplanationBuilder::commits_before(Seq seen
         if (!trace_.is(seq, TraceKind::committed)) continue;
         const Record& record = trace_.event(seq);
         const ServerView& view = trace_.server(record.node, seq);
-        const EntryId entry{view.term_at(Index{record.a}), Index{record.a}};
         // A commit index that falls back to 0 commits nothing.
-        if (view.role == raft::Role::leader && record.a != 0) found.emplace_back(seq, entry);
+        if (view.role == raft::Role::leader && record.a != 0)
+            found.emplace_back(seq, view.entry_at({record.a}));
     }
     return found;
 }
@@ -138,13 +135,13 @@ std::vector<std::pair<Seq, EntryId>> ExplanationBuilder::commits_before(Seq seen
 // Adds who appended the entry, who held it when a client or leader relied on it, and how its copies
 // were lost.
 void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
-    add_event(detail, proposed_at(entry));
+    const Seq proposed = proposed_at(entry);
+    add_event(detail, proposed);
     std::vector<Statement> statements{trace_.happened(relied_on),
                                       copies_of(trace_, entry, relied_on)};
     if (const auto unsafe = old_term_commit(trace_, entry, relied_on))
         statements.push_back(*unsafe);
     steps_.add(essential, std::move(statements));
-    const Seq proposed = proposed_at(entry);
     add_lost_copies(entry, proposed == 0 ? relied_on : proposed);
     const Seq last = trace_.last();
     Statement remains = trace_.about(last, Topic::consequence);
@@ -175,8 +172,7 @@ Seq ExplanationBuilder::proposed_at(EntryId entry) const {
 // because the server's own disk keeps it until the truncation is synced.
 void ExplanationBuilder::add_truncation(Seq truncation) {
     const Record& record = trace_.event(truncation);
-    const Index first{record.a};
-    const EntryId entry{trace_.server(record.node, truncation - 1).term_at(first), first};
+    const EntryId entry = trace_.server(record.node, truncation - 1).entry_at({record.a});
     if (entry.term == Term{}) return;
     add_event(detail, proposed_at(entry));
     steps_.add(detail, loss_at(trace_, truncation, entry));
@@ -193,8 +189,7 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
         const bool destroys = fault == "log_rots" || fault == "sync_fails" ||
                               fault == "sync_fails_once" || fault == "wipe" || fault == "restore" ||
                               fault == "end_lost" || fault == "file_missing";
-        if (destroys && trace.details(seq).nodes(sim::DetailKey::nodes).contains(server))
-            return seq;
+        if (destroys && trace.nodes(seq).contains(server)) return seq;
     }
     return 0;
 }
@@ -202,11 +197,9 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
 }  // namespace
 
 bool ExplanationBuilder::ends_with_unread_bytes() const {
-    for (const NodeId server : trace_.servers())
-        if (leaves_unread_bytes(trace_,
-                                trace_.previous(server, trace_.last(), of_kind(Kind::crash))))
-            return true;
-    return false;
+    return trace_.servers().any_of([&](NodeId server) {
+        return leaves_unread_bytes(trace_, trace_.previous({Kind::crash, server}, trace_.last()));
+    });
 }
 
 // Adds how each server lost the entry. If a crash removed it, adds the restart, and whether the
@@ -266,7 +259,7 @@ void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
     const Record& seen = trace_.event(found.event);
     if (!of_kind(TraceKind::applied, TraceKind::committed, TraceKind::appended)(seen)) return;
     const Index index{seen.a};
-    const EntryId mine{trace_.server(seen.node, found.event).term_at(index), index};
+    const EntryId mine = trace_.server(seen.node, found.event).entry_at(index);
     std::optional<EntryId> other;
     for (const NodeId server : trace_.servers()) {
         const Term term = trace_.server(server, found.event).term_at(index);

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 #include "scenarios/explain/builder/builder.hpp"
@@ -18,19 +19,19 @@ std::string kind_of(const Record& sent) {
 
 // Describes the contents of an append: its entries, the entry before them, and the commit index.
 std::string entries_in(const Record& sent, sim::Details details) {
-    const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
-    const std::uint64_t previous = number(TraceDetail::prev_index);
-    const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
+    const std::uint64_t previous = details.number(TraceDetail::prev_index);
+    const EntryId last{Term{details.number(TraceDetail::last_term)}, Index{sent.a}};
     std::string entries = "no entries";
     if (sent.a > previous)
         entries = sent.a == previous + 1 ? kv::name(last) : "entries up to " + kv::name(last);
     if (sent.a == 0 && previous == 0)
-        return fmt::format("carried no entries, and commit index {}", number(TraceDetail::commit));
-    const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
+        return fmt::format("carried no entries, and commit index {}",
+                           details.number(TraceDetail::commit));
+    const EntryId before{Term{details.number(TraceDetail::prev_term)}, Index{previous}};
     return fmt::format(
         "carried {}, {}, and commit index {}", entries,
         previous == 0 ? "from the start of the log" : "to follow " + kv::name(before),
-        number(TraceDetail::commit));
+        details.number(TraceDetail::commit));
 }
 
 std::string answer_in(const Record& sent, sim::Details details) {
@@ -38,23 +39,22 @@ std::string answer_in(const Record& sent, sim::Details details) {
     if (!is_refusal(details))
         return is_ack && sent.a != 0 ? fmt::format("accepted the log up to entry {}", sent.a)
                                      : "said yes";
-    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
-    const Term term{details.find(TraceDetail::conflict_term).value_or(0)};
+    const std::uint64_t next = details.number(TraceDetail::next_index);
+    const Term term{details.number(TraceDetail::conflict_term)};
     // Only our own Raft gives a reason for a rejection.
     if (is_ack && !details.find(TraceDetail::reason))
         return "was a rejection" + kv::rejection_phrase(sent.a, next, term);
     return fmt::format("{}{}{}", is_ack ? "was a rejection" : "said no",
-                       reason_of_refusal(details.find(TraceDetail::reason).value_or(0)),
+                       reason_of_refusal(details.number(TraceDetail::reason)),
                        next == 0 ? "" : fmt::format(", with the hint to go on at entry {}", next));
 }
 
 // Returns the words that follow "That message" in a sentence, such as "said yes". Returns an empty
 // string if the trace has no contents for the message.
 std::string contents_of(const Record& sent, sim::Details details) {
-    const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
     const auto kind = static_cast<MessageKind>(sent.label);
     // `sent.a` is the last index that the message names; 0 if it names none.
-    const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
+    const EntryId last{Term{details.number(TraceDetail::last_term)}, Index{sent.a}};
     if (details.is_empty()) return sent.a == 0 ? "" : fmt::format("named entry {}", sent.a);
     if (details.find(TraceDetail::outcome)) return answer_in(sent, details);
     if (kind == MessageKind::append_entries) return entries_in(sent, details);
@@ -63,10 +63,10 @@ std::string contents_of(const Record& sent, sim::Details details) {
                            : "asked for the entries after " + kv::name(last);
     if (kind == MessageKind::install_snapshot)
         return fmt::format("carried bytes {} to {} of {} of a snapshot up to {}",
-                           number(TraceDetail::offset), number(TraceDetail::end),
-                           number(TraceDetail::size), kv::name(last));
+                           details.number(TraceDetail::offset), details.number(TraceDetail::end),
+                           details.number(TraceDetail::size), kv::name(last));
     if (kind == MessageKind::install_snapshot_reply)
-        return fmt::format("confirmed {} bytes", number(TraceDetail::end));
+        return fmt::format("confirmed {} bytes", details.number(TraceDetail::end));
     // The other messages with details are requests for a vote or a pre-vote (see fill_details()).
     return sent.a == 0 ? "offered an empty log" : "offered a log that ended with " + kv::name(last);
 }
@@ -159,14 +159,10 @@ Statement last_message(const TraceIndex& trace, Seq last, Seq seq) {
 
 std::optional<Statement> traffic_of(const TraceIndex& trace, Seq fault, Seq horizon) {
     using enum MessageFate;
-    const Record& begin = trace.event(fault);
-    const std::optional<MessageFate> fate = effect_on_messages(sim::row_of(begin));
+    const std::optional<MessageFate> fate = effect_on_messages(sim::row_of(trace.event(fault)));
     if (!fate) return std::nullopt;
-    Seq end = fault;
-    // In both events, `a` is the fault's number.
-    while (end < horizon &&
-           !(trace.event(end).kind == Kind::fault_off && trace.event(end).a == begin.a))
-        ++end;
+    const Seq undone = trace.end_of_fault(fault);
+    const Seq end = std::max(fault, undone == 0 ? horizon : std::min(undone, horizon));
     // A delayed message may arrive after the fault has ended, so this reads on to the end of the
     // trace. A loss counts by when it happened, but a delay or a copy by when the message was sent.
     std::uint64_t count = 0;

@@ -141,12 +141,10 @@ void ExplanationBuilder::add_unknown_outcomes() {
     std::size_t added = 0;
     for (const Call& call : trace_.calls()) {
         if (added >= max_writes) break;
-        const auto word = call.result == 0
-                              ? ResultWord::timeout
-                              : static_cast<ResultWord>(trace_.event(call.result).label);
+        const ResultWord word =
+            call.result == 0 ? ResultWord::timeout : ResultWord{trace_.event(call.result).label};
         const bool is_known = word != ResultWord::timeout && word != ResultWord::refused;
-        const auto kind = static_cast<kv::OperationKind>(trace_.event(call.invoke).label);
-        if (is_known || kind == kv::OperationKind::get) continue;
+        if (is_known || call.is_read) continue;
         // As expected, a refused request had no effect.
         if (word == ResultWord::refused && call.proposals.empty()) continue;
         if (failed && !is_related(call)) continue;
@@ -164,11 +162,8 @@ void ExplanationBuilder::add_unknown_outcomes() {
 void ExplanationBuilder::add_expiry(const Call& call) {
     for (const Seq proposed : call.proposals) {
         const Record& proposal = trace_.event(proposed);
-        const Seq skipped = trace_.next(proposal.node, proposed, [&](const Record& each) {
-            return trace_.is(each.seq, TraceKind::applied) &&
-                   entry_of(each) == entry_of(proposal) &&
-                   static_cast<kv::Effect>(each.label) == kv::Effect::expired;
-        });
+        const auto skips = does(proposal.node, TraceKind::applied).labeled(kv::Effect::expired);
+        const Seq skipped = trace_.next(skips.of_entry(entry_of(proposal)), proposed);
         if (skipped != 0) return add_event(detail, skipped);
     }
 }
@@ -184,11 +179,7 @@ void ExplanationBuilder::add_stranded_write(Seq proposal, Seq end) {
         return seq > proposal && trace_.event(seq).term > proposed.term;
     });
     if (rival != elections.end() && *rival < end) add_election(*rival, detail);
-    const Seq stepped_down = trace_.next(proposed.node, proposal, [](const Record& each) {
-        return has_kind(each, TraceKind::role_changed) &&
-               each.label == std::to_underlying(raft::Role::follower);
-    });
-    add_event(detail, stepped_down);
+    add_event(detail, trace_.next(becomes(proposed.node, raft::Role::follower), proposal));
     add_lost_copies(entry_of(proposed), proposal);
 }
 
@@ -202,13 +193,9 @@ bool ExplanationBuilder::is_related(const Call& call) const {
     const bool is_stalled = verdict == "liveness" || verdict == "safety";
     // A client's write can't explain a violation between servers that no client noticed.
     if (detected_.contradiction() == nullptr)
-        return violation == nullptr && !is_vacuous() && !is_stalled;
+        return violation == nullptr && verdict != "vacuous" && !is_stalled;
     const auto request = kv::parse_request(trace_.text(call.invoke));
     return request.has_value() && request->key == detected_.contradiction()->key;
-}
-
-bool ExplanationBuilder::is_vacuous() const {
-    return trace_.finding() != nullptr && trace_.finding()->verdict == "vacuous";
 }
 
 // Tells whether the operation took effect, which may differ from the result that its client got.

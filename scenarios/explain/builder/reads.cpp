@@ -105,15 +105,12 @@ void ExplanationBuilder::add_successor(Seq served, Seq rival, std::vector<Statem
 
 // Adds the partition that was active at the event, if any.
 void ExplanationBuilder::add_active_partition(Seq seq) {
-    std::vector<std::uint64_t> ended;
-    for (Seq earlier = seq; earlier >= 1; --earlier) {
-        const Record& event = trace_.event(earlier);
-        if (event.kind == Kind::fault_off) ended.push_back(event.a);
-        const bool is_active = event.kind == Kind::fault_on &&
-                               sim::row_of(event).label == "partition" &&
-                               !std::ranges::contains(ended, event.a);
-        if (is_active) return add_event(detail, earlier);
-    }
+    const auto is_active_partition = [&](const Record& event) {
+        if (event.kind != Kind::fault_on || sim::row_of(event).label != "partition") return false;
+        const Seq end = trace_.end_of_fault(event.seq);
+        return end == 0 || end > seq;
+    };
+    add_event(detail, trace_.previous(nobody, seq, is_active_partition));
 }
 
 }  // namespace whitewater::explain

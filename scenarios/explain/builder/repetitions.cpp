@@ -14,7 +14,7 @@ Seq write_between(const TraceIndex& trace, const std::vector<const Call*>& calls
                   const Record& first, const Record& again) {
     Seq last = 0;
     for (const Call* call : calls) {
-        if (kv::OperationKind{trace.event(call->invoke).label} == kv::OperationKind::get) continue;
+        if (call->is_read) continue;
         for (const Seq seq : executions_of(trace, *call))
             if (const std::uint64_t index = trace.event(seq).a;
                 first.a < index && index < again.a && first.seq < seq && seq < again.seq)
@@ -82,36 +82,29 @@ void ExplanationBuilder::add_all_executions(Seq again) {
         steps_.add(essential, {*repeated});
 }
 
-// Returns the event with which the client sent the request that the leader appended; 0 if the cause
-// of the proposal is something else.
-Seq ExplanationBuilder::request_of(Seq proposed) const {
-    const Seq cause = trace_.event(proposed).cause;
-    if (cause == 0 || trace_.event(cause).kind != Kind::deliver) return 0;
-    return trace_.event(cause).msg;
-}
-
 // Adds why the client sent the request of the second proposal although a leader had already
 // appended the first one.
 void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
-    const Record& asked = trace_.event(request_of(first));
-    const Record& retried = trace_.event(request_of(again));
-    if (asked.seq == 0 || asked.seq >= retried.seq) return;
-    const auto is_answer = [&](const Record& event) {
-        return event.op == call.op && event.kind == Kind::deliver && event.peer == asked.peer;
+    // Returns the sending of the request that led to a proposal, or else the empty event.
+    const auto request_behind = [&](Seq proposed) -> const Record& {
+        const Record& cause = trace_.event(trace_.event(proposed).cause);
+        return trace_.event(cause.kind == Kind::deliver ? cause.msg : 0);
     };
-    if (trace_.previous(call.client, retried.seq, is_answer) > asked.seq) return;
+    const Record& asked = request_behind(first);
+    const Record& retried = request_behind(again);
+    if (asked.seq == 0 || asked.seq >= retried.seq) return;
+    const auto answers = EventPattern{Kind::deliver, call.client, asked.peer}.of_operation(call.op);
+    if (trace_.previous(answers, retried.seq) > asked.seq) return;
     const EventPattern asks = EventPattern{Kind::send, call.client}.of_operation(call.op);
-    const EventPattern answers{Kind::deliver, call.client, asked.peer};
     Statement retry = trace_.about(retried.seq, Topic::detail, asks);
     retry.cite(trace_.cite(asked.seq, asks))
-        .cite(none(answers.of_operation(call.op), asked.seq, retried.seq))
+        .cite(none(answers, asked.seq, retried.seq))
         .say(fmt::format("{} sent {} again, to {}, because {} had not answered for {}.",
                          name_of(call.client), kv::quoted_request(trace_.request(call.op)),
                          retried.peer == asked.peer ? "the same server" : name_of(retried.peer),
                          name_of(asked.peer), span_text(retried.time - asked.time)));
-    const Seq lost = trace_.next(asked.peer, asked.seq, [&](const Record& event) {
-        return event.op == call.op && event.kind == Kind::drop && event.peer == call.client;
-    });
+    const auto losses = EventPattern{Kind::drop, asked.peer, call.client}.of_operation(call.op);
+    const Seq lost = trace_.next(losses, asked.seq);
     if (lost != 0 && lost < retried.seq)
         retry.add(" {0.node}'s answer had been lost.",
                   {trace_.cite(lost, EventPattern{Kind::drop})});
@@ -125,9 +118,7 @@ void ExplanationBuilder::add_first_execution(Seq applied) {
     if (call == nullptr) return;
     for (const Seq proposed : call->proposals) {
         const EntryId entry = entry_of(trace_.event(proposed));
-        const Seq before = trace_.next(again.node, 0, [&](const Record& event) {
-            return event.kind == again.kind && entry_of(event) == entry;
-        });
+        const Seq before = trace_.next(does(again.node, TraceKind::applied).of_entry(entry), 0);
         if (before != 0 && before < applied) return add_event(detail, before);
     }
 }

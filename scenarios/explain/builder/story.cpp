@@ -194,41 +194,6 @@ bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon
             trace.is(event.cause, StepKind::fault));
 }
 
-}  // namespace
-
-std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon) {
-    std::vector<Seq> steps;
-    for (Seq seq = 1; seq <= horizon; ++seq)
-        if (trace.is(seq, TraceKind::step) && !trace.is(seq, StepKind::round)) steps.push_back(seq);
-    return steps;
-}
-
-// Returns the explanation with the steps that the scenario took up to its failure, and with context
-// such as elections and crashes. A scenario with too many steps hasn't been shrunk, and would bury
-// the explanation, so it is left out.
-std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
-                                Seq first_violation) {
-    const Seq horizon = last_event_of_failure(trace, explanation);
-    const std::vector<Seq> scenario = scenario_steps(trace, horizon);
-    const bool has_chaos =
-        std::ranges::any_of(scenario, [&](Seq step) { return trace.is(step, StepKind::chaos); });
-    if (scenario.size() > max_scenario_steps) return explanation;
-    Steps events;
-    // Sentences must not merge across a scenario's step, because Story puts that step between them.
-    events.separate_at(scenario);
-    for (Step& step : explanation)
-        if (!repeats_the_scenario(trace, step, horizon))
-            events.add(step.importance, std::move(step.statements));
-    // A `chaos` step causes many crashes and elections, and most have nothing to do with the
-    // failure.
-    if (!has_chaos) add_milestones(trace, horizon, first_violation, events);
-    return Story(trace, horizon, events.in_order()).with(scenario);
-}
-
-// Adds context to an explanation: the last few elections, crashes, snapshots, and similar events.
-
-namespace {
-
 // A kind of event that an explanation mentions as context.
 enum class Milestone : std::uint8_t {
     of_step,  // an effect of a scenario's step; all of these are kept
@@ -241,6 +206,8 @@ enum class Milestone : std::uint8_t {
 };
 constexpr std::size_t kept_per_kind = 5;
 
+// Adds context to an explanation: the last few elections, crashes, snapshots, and similar events.
+// It adds no event that the explanation already has.
 class Milestones {
   public:
     Milestones(TraceIndex& trace, Seq first_violation, Steps& steps)
@@ -390,9 +357,8 @@ class Milestones {
     // Adds the event with which a server made the snapshot.
     void add_origin_of(const Record& loaded) {
         const NodeId source = loaded.peer == nobody ? loaded.node : loaded.peer;
-        const Seq taken = trace_.previous(source, loaded.seq, [&](const Record& event) {
-            return trace_.is(event.seq, TraceKind::snapshot_taken) && event.a == loaded.a;
-        });
+        const Seq taken =
+            trace_.previous(does(source, TraceKind::snapshot_taken).at_index(loaded.a), loaded.seq);
         if (taken != 0) add(trace_.event(taken));
     }
 
@@ -408,8 +374,33 @@ class Milestones {
 
 }  // namespace
 
-void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps) {
-    Milestones(trace, first_violation, steps).add_until(horizon);
+std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon) {
+    std::vector<Seq> steps;
+    for (Seq seq = 1; seq <= horizon; ++seq)
+        if (trace.is(seq, TraceKind::step) && !trace.is(seq, StepKind::round)) steps.push_back(seq);
+    return steps;
+}
+
+// Returns the explanation with the steps that the scenario took up to its failure, and with context
+// such as elections and crashes. A scenario with too many steps hasn't been shrunk, and would bury
+// the explanation, so it is left out.
+std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
+                                Seq first_violation) {
+    const Seq horizon = last_event_of_failure(trace, explanation);
+    const std::vector<Seq> scenario = scenario_steps(trace, horizon);
+    const bool has_chaos =
+        std::ranges::any_of(scenario, [&](Seq step) { return trace.is(step, StepKind::chaos); });
+    if (scenario.size() > max_scenario_steps) return explanation;
+    Steps events;
+    // Sentences must not merge across a scenario's step, because Story puts that step between them.
+    events.separate_at(scenario);
+    for (Step& step : explanation)
+        if (!repeats_the_scenario(trace, step, horizon))
+            events.add(step.importance, std::move(step.statements));
+    // A `chaos` step causes many crashes and elections, and most have nothing to do with the
+    // failure.
+    if (!has_chaos) Milestones(trace, first_violation, events).add_until(horizon);
+    return Story(trace, horizon, events.in_order()).with(scenario);
 }
 
 }  // namespace whitewater::explain

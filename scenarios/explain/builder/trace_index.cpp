@@ -10,15 +10,10 @@
 
 namespace whitewater::explain {
 
-EntryId entry_of(const Record& event) {
-    return {raft::Term{event.term}, raft::Index{event.a}};
-}
-
 TraceIndex::TraceIndex(const sim::Trace& trace) : trace_(trace) {
     for (const Record& each : trace.records) add(each);
     rewind();
 }
-TraceIndex::~TraceIndex() = default;
 
 void TraceIndex::add(const Record& each) {
     if (is(each.seq, TraceKind::recovered)) servers_.insert(each.node);
@@ -29,7 +24,8 @@ void TraceIndex::add(const Record& each) {
     if (is_election(each.seq)) elections_.push_back(each.seq);
     if (is(each.seq, TraceKind::invoke)) {
         call_of_.emplace(each.op, calls_.size());
-        calls_.push_back({each.op, each.node, each.seq, 0, {}, {}});
+        const bool is_read = kv::OperationKind{each.label} == kv::OperationKind::get;
+        calls_.push_back({each.op, each.node, is_read, each.seq, 0, {}, {}});
     }
     if (is(each.seq, TraceKind::applied) && each.label == static_cast<int>(kv::Effect::executed))
         executed_.emplace(entry_of(each), each.seq);
@@ -87,6 +83,37 @@ Seq TraceIndex::crash_before(Seq recovered) const {
     for (const Downtime& down : downtimes_)
         if (down.recovered == recovered) return down.crash;
     return 0;
+}
+
+Seq TraceIndex::next(const EventPattern& pattern, Seq after) const {
+    for (Seq seq = after + 1; seq <= last(); ++seq)
+        if (pattern.matches(trace_, event(seq))) return seq;
+    return 0;
+}
+
+Seq TraceIndex::previous(const EventPattern& pattern, Seq until) const {
+    while (until > 0 && !pattern.matches(trace_, event(until))) --until;
+    return until;
+}
+
+Seq TraceIndex::last_of(NodeId node, Seq until) const {
+    return previous(node, until, [](const Record&) { return true; });
+}
+
+Seq TraceIndex::halfway(Seq begin, Seq end) const {
+    const Time middle = event(begin).time + (event(end).time - event(begin).time) / 2;
+    while (begin < end && event(begin + 1).time < middle) ++begin;
+    return begin;
+}
+
+// In both events of a fault, `a` is its number.
+Seq TraceIndex::end_of_fault(Seq fault) const {
+    return next(EventPattern{Kind::fault_off}.at_index(event(fault).a), fault);
+}
+
+bool TraceIndex::is_shown_by_other_events(Seq fault) const {
+    return sim::row_of(event(fault)).course == FaultRow::Course::repairs ||
+           begins<Crash, Pause>(fault) || is(event(fault).cause, StepKind::elect);
 }
 
 Seq TraceIndex::step_behind(Seq seq) const {
@@ -168,9 +195,9 @@ void TraceIndex::rewind() {
 const ServerView& TraceIndex::server(NodeId node, Seq seq) {
     if (seq < at_) rewind();
     while (at_ < std::min(seq, last())) {
-        const Record& next = event(++at_);
-        if (const auto said = decoder_->observation(next)) views_.follow(*said);
-        if (next.kind == sim::Kind::crash) views_[next.node].went_down();
+        const Record& record = event(++at_);
+        if (const auto said = decoder_->observation(record)) views_.follow(*said);
+        if (record.kind == sim::Kind::crash) views_[record.node].went_down();
     }
     return views_[node];
 }

@@ -23,6 +23,7 @@ using kv::ServerView;
 struct Call {
     OperationId op;
     NodeId client;
+    bool is_read = false;
     sim::Seq invoke = 0;
     sim::Seq result = 0;              // 0: the client never got one
     std::vector<sim::Seq> proposals;  // a leader appends it to its log
@@ -33,12 +34,8 @@ class TraceIndex {
   public:
     // `trace` must outlive the index. REQUIRES: judge_offline(trace) succeeds.
     explicit TraceIndex(const sim::Trace& trace);
-    ~TraceIndex();
-    TraceIndex(const TraceIndex&) = delete;
-    TraceIndex& operator=(const TraceIndex&) = delete;
 
-    // Returns the verdict of the run in words, as the trace's header states it.
-    const std::string& verdict() const { return trace_.verdict; }
+    const sim::Trace& trace() const { return trace_; }
     // Returns the last event, except that a run goes on after a test's assertion has failed.
     sim::Seq event_of_verdict() const {
         const sim::TraceFinding* first = finding();
@@ -61,6 +58,8 @@ class TraceIndex {
     }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
     sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
+    // Returns the nodes that a fault or a request names.
+    NodeSet nodes(sim::Seq seq) const { return details(seq).nodes(sim::DetailKey::nodes); }
     raft::Configuration members(sim::Seq seq) const { return kv::configuration_at(trace_, seq); }
     bool is(sim::Seq seq, TraceKind kind) const {
         return event(seq).kind == static_cast<sim::Kind>(kind);
@@ -73,6 +72,10 @@ class TraceIndex {
         const auto* fault = std::get_if<MachineFault>(&sim::row_of(event(seq)).what);
         return fault != nullptr && (std::holds_alternative<Faults>(*fault) || ...);
     }
+    // Returns true if other events show the fault that this one begins. A crash or a pause has its
+    // own event, a repair only ends a fault, and the drops with which `elect` helps its candidate
+    // are part of that step.
+    bool is_shown_by_other_events(sim::Seq fault) const;
     // Returns true if a server became leader with the event.
     bool is_election(sim::Seq seq) const;
 
@@ -115,6 +118,16 @@ class TraceIndex {
         while (seq > 0 && !(event(seq).node == node && condition(event(seq)))) --seq;
         return seq;
     }
+
+    // These do the same for the events that match a pattern.
+    sim::Seq next(const EventPattern& pattern, sim::Seq after) const;
+    sim::Seq previous(const EventPattern& pattern, sim::Seq until) const;
+    // Returns the node's last event up to `until`; 0 if there is none.
+    sim::Seq last_of(NodeId node, sim::Seq until) const;
+    // Returns the last event before the time that lies halfway between two events, or else `begin`.
+    sim::Seq halfway(sim::Seq begin, sim::Seq end) const;
+    // Returns the event that ends the fault which `fault` begins; 0 if there is none.
+    sim::Seq end_of_fault(sim::Seq fault) const;
 
     // Returns the step of the scenario that caused the event without any delay; 0 if none did.
     sim::Seq step_behind(sim::Seq seq) const;
@@ -161,8 +174,5 @@ class TraceIndex {
     kv::ServerViews views_;
     std::unique_ptr<kv::ObservationDecoder> decoder_;
 };
-
-// Returns the ID of the entry that a `proposed`, `appended`, `applied` or `result` event names.
-raft::EntryId entry_of(const sim::Record& event);
 
 }  // namespace whitewater::explain

@@ -74,17 +74,13 @@ Statement contradiction_at(const TraceIndex& trace, Seq answer,
 
 Statement verdict_of(const TraceIndex& trace) {
     return trace.about(trace.event_of_verdict(), Topic::verdict)
-        .say("The run failed: " + with_period(trace.verdict()));
+        .say("The run failed: " + with_period(trace.trace().verdict));
 }
 
 const Violation* first_serious_violation(const raft::Findings& findings) {
     for (const Violation& found : findings.all())
         if (found.gravity != raft::Gravity::advice) return &found;
     return nullptr;
-}
-
-bool ExplanationBuilder::is_about(const Violation& found, EntryId entry) {
-    return std::ranges::contains(found.entries, entry);
 }
 
 // A violated rule that follows the first violated property explains nothing, so it is left out.
@@ -131,26 +127,24 @@ void ExplanationBuilder::add_violation(const Violation& found) {
     const raft::Check check = found.check;
     // If the entry was lost later, its history says more.
     if (check == raft::Check::commits_own_term_only && property == nullptr) {
-        const Term term = trace_.server(seen.node, seen.seq).term_at(Index{seen.a});
-        if (const auto unsafe = old_term_commit(trace_, {term, Index{seen.a}}, seen.seq))
-            told.push_back(*unsafe);
+        const EntryId entry = trace_.server(seen.node, seen.seq).entry_at({seen.a});
+        if (const auto unsafe = old_term_commit(trace_, entry, seen.seq)) told.push_back(*unsafe);
     }
     // The evidence of an election or a lease says what it rests on.
     if (!trace_.is_election(seen.seq) && check != raft::Check::exclusive_lease) {
         const Violation& earliest = earliest_of(detected_.findings);
-        std::vector<Statement> known;
         if (&found == &earliest)
-            known = circumstances_of(trace_, seen.seq);
+            told.append_range(circumstances_of(trace_, seen.seq));
         else if (seen.cause != trace_.event(earliest.event).cause)
-            known = trigger_of(trace_, seen.seq);
-        told.append_range(known);
+            told.append_range(trigger_of(trace_, seen.seq));
     }
     // n1 learns of term 3, and removes its own entries before it gives up the role of leader.
     if (check == raft::Check::leader_append_only && term_it_led(trace_, seen.seq) != Term{})
         told.push_back(belief_at(trace_, seen.seq));
     // The explanation follows the write that the clients missed, so say if this leader lacked it.
     const bool may_lack_write = trace_.is_election(seen.seq) && missing_write_acked_ != 0 &&
-                                seen.seq > missing_write_acked_ && !is_about(found, missing_write_);
+                                seen.seq > missing_write_acked_ &&
+                                !std::ranges::contains(found.entries, missing_write_);
     if (may_lack_write && !trace_.has_entry(seen.node, missing_write_, seen.seq)) {
         told.push_back(
             trace_.about(seen.seq, Topic::detail)
@@ -166,12 +160,11 @@ void ExplanationBuilder::add_violation(const Violation& found) {
 // it. The leader may have mistaken the write of the old entry for that of the new one.
 void ExplanationBuilder::add_unsafe_commit(Seq committed) {
     const Record& seen = trace_.event(committed);
-    const Index index{seen.a};
-    const EntryId entry{trace_.server(seen.node, committed).term_at(index), index};
+    const EntryId entry = trace_.server(seen.node, committed).entry_at({seen.a});
     if (entry.term == Term{}) return;
     steps_.add(detail, {copies_of(trace_, entry, committed)});
     const Seq truncated = trace_.previous(seen.node, committed, of_kind(TraceKind::truncated));
-    if (trace_.event(truncated).a <= index.value) add_event(detail, truncated);
+    if (trace_.event(truncated).a <= seen.a) add_event(detail, truncated);
 }
 
 // Adds the event that had advanced the commit index further than it is after `regress`.
@@ -358,7 +351,7 @@ struct UnfinishedLoad {
 std::optional<UnfinishedLoad> unfinished_load(const TraceIndex& trace) {
     if (trace.finding()->verdict != "liveness" || !trace.kind_of_finding().is(Family::await))
         return {};
-    const Seq await = step_before(trace, trace.last());
+    const Seq await = trace.previous(does(nobody, TraceKind::step), trace.last());
     const std::optional<Duration> within = lasting_of(trace.details(await));
     if (!within || !trace.details(await).find(TraceDetail::for_load)) return {};
     const Time deadline = trace.event(await).time + *within;
@@ -401,8 +394,7 @@ void ExplanationBuilder::add_scenario_failure() {
         is_explained_by_load_ = load->was_progressing;
     }
     if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
-    const std::vector<Statement> known = circumstances_of_stop(trace_, *finding);
-    told.append_range(known);
+    told.append_range(circumstances_of_stop(trace_, *finding));
     steps_.add(essential, std::move(told));
 }
 

@@ -36,16 +36,6 @@ Reception::Fate outcome_of_reply(sim::Details reply) {
 
 constexpr std::size_t max_waiting = 7;
 
-// Returns the event in the middle of the scenario's last step. Before it, the cluster may still be
-// catching up.
-Seq middle_of_last_step(const TraceIndex& trace) {
-    Seq seq = std::max<Seq>(step_before(trace, trace.last()), 1);
-    const Time begin = trace.event(seq).time;
-    const Time middle = begin + (trace.event(trace.last()).time - begin) / 2;
-    while (seq < trace.last() && trace.event(seq + 1).time < middle) ++seq;
-    return seq;
-}
-
 // Follows the requests of one sender.
 class Requests {
   public:
@@ -88,7 +78,7 @@ class Requests {
         const auto request = request_of(static_cast<MessageKind>(arrival.label));
         if (!request) return;
         const sim::Details details = trace_.details(arrival.msg);
-        const std::uint64_t reason = details.find(TraceDetail::reason).value_or(0);
+        const std::uint64_t reason = details.number(TraceDetail::reason);
         note(*request, arrival.peer, outcome_of_reply(details), reason);
         if (answers_snapshot(arrival, [&](Seq seq) { return trace_.event(seq); }))
             note(MessageKind::install_snapshot, arrival.peer, outcome_of_reply(details), reason);
@@ -134,9 +124,9 @@ std::string outcome_clause(MessageKind kind, const Reception& answer, NodeSet pe
         case Reception::Fate::refused:
             return fmt::format("{} refused in the end{}", names, reason_of_refusal(answer.reason));
         case Reception::Fate::granted:
-            if (kind == MessageKind::request) return names + " answered";
             // A follower also says yes to a snapshot that it ignores.
-            if (kind == MessageKind::install_snapshot) return names + " answered";
+            if (kind == MessageKind::request || kind == MessageKind::install_snapshot)
+                return names + " answered";
             return names + (is_replication(kind) ? " accepted at least one" : " said yes");
         case Reception::Fate::answered:
             return names + " answered";
@@ -188,8 +178,8 @@ RequestsByKind requests_of(const TraceIndex& trace, NodeId node, Seq since) {
 Statement wait_of(const TraceIndex& trace, NodeId node, Seq since) {
     const RequestsByKind requests = requests_of(trace, node, since);
     const Seq last = trace.last();
-    Statement wait = trace.about(trace.previous(node, last, [](const Record&) { return true; }),
-                                 requests.empty() ? Topic::silence : Topic::wait);
+    Statement wait =
+        trace.about(trace.last_of(node, last), requests.empty() ? Topic::silence : Topic::wait);
     std::vector<std::string> phrases;
     for (const auto& [kind, answers] : requests) {
         phrases.push_back(requests_phrase(kind, answers));
@@ -208,13 +198,6 @@ Statement wait_of(const TraceIndex& trace, NodeId node, Seq since) {
                                 name_of(node), fmt::join(phrases, ". It ")));
 }
 
-// Returns the last message of this kind between the two; 0 if there is none.
-Seq last_sent(const TraceIndex& trace, NodeId from, NodeId to, MessageKind kind) {
-    return trace.previous(from, trace.last(), [&](const Record& event) {
-        return event.kind == Kind::send && event.peer == to && MessageKind{event.label} == kind;
-    });
-}
-
 // Adds the leader's last round trip with the first follower that answers but doesn't catch up. If
 // the leader's match index is beyond that follower's log, also adds the event that set it.
 void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Steps& steps) {
@@ -230,13 +213,13 @@ void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Ste
             if (!is_replication(kind) || !is_stuck) continue;
             std::vector<Statement> told{wait};
             // etcd's raft answers a snapshot with a message of another kind.
-            for (const Seq sent : {last_sent(trace, leader, answer.peer, kind),
-                                   last_sent(trace, answer.peer, leader, reply_to(kind))})
-                if (sent != 0) told.push_back(last_message(trace, sent, wait.seq));
+            for (const EventPattern& messages : {sends(leader, kind).with(answer.peer),
+                                                 sends(answer.peer, reply_to(kind)).with(leader)})
+                if (const Seq sent = trace.previous(messages, trace.last()); sent != 0)
+                    told.push_back(last_message(trace, sent, wait.seq));
             steps.add(Step::Importance::essential, std::move(told));
-            const Seq match = trace.previous(leader, trace.last(), [&](const Record& event) {
-                return has_kind(event, TraceKind::match_advanced) && event.peer == answer.peer;
-            });
+            const Seq match = trace.previous(
+                does(leader, TraceKind::match_advanced).with(answer.peer), trace.last());
             if (match == 0 || trace.event(match).a <= follower_last.value) return;
             told = trigger_of(trace, match);
             told.insert(told.begin(), trace.happened(match));
@@ -252,7 +235,9 @@ void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Ste
 // acknowledgments that it has. If there is a leader, it also adds the first client that still
 // waits.
 void add_waits(TraceIndex& trace, Steps& steps) {
-    const Seq since = middle_of_last_step(trace);
+    // In the first half of the scenario's last step, the cluster may still be catching up.
+    const Seq last_step = trace.previous(does(nobody, TraceKind::step), trace.last());
+    const Seq since = trace.halfway(std::max<Seq>(last_step, 1), trace.last());
     const bool has_leader = std::ranges::any_of(trace.elections(), [&](Seq won) {
         return trace.server(trace.event(won).node, trace.last()).role == raft::Role::leader;
     });

@@ -205,10 +205,10 @@ std::string entry_words(const sim::Record& sent, sim::Details details) {
     const auto previous = details.find(TraceDetail::prev_index);
     if (!previous && sent.a == 0) return ", empty log";
     if (!previous) return (kv::last_term_of_fetch(sent, details) ? " after " : " up to ") + last;
-    const std::uint64_t commit = details.find(TraceDetail::commit).value_or(0);
+    const std::uint64_t commit = details.number(TraceDetail::commit);
     // A heartbeat of etcd's raft names no entry, and doesn't send the log "from the start".
     if (sent.a == 0 && *previous == 0) return fmt::format(", commit {}", commit);
-    const std::uint64_t previous_term = details.find(TraceDetail::prev_term).value_or(0);
+    const std::uint64_t previous_term = details.number(TraceDetail::prev_term);
     return fmt::format(
         "{} {}, commit {}", *previous >= sent.a ? "" : " up to " + last,
         *previous == 0 ? "from the start" : "after " + entry_text(*previous, previous_term),
@@ -218,7 +218,7 @@ std::string entry_words(const sim::Record& sent, sim::Details details) {
 std::string chunk_words(sim::Details details) {
     const auto offset = details.find(TraceDetail::offset);
     if (!offset) return {};
-    const std::uint64_t end = details.find(TraceDetail::end).value_or(0);
+    const std::uint64_t end = details.number(TraceDetail::end);
     if (const auto size = details.find(TraceDetail::size))
         return fmt::format(", bytes {} to {} of {}", *offset, end, *size);
     return fmt::format(" for offset {}: has {} bytes", *offset, end);
@@ -228,14 +228,14 @@ std::string chunk_words(sim::Details details) {
 // refusal, and the hint at where to go on or whom to ask.
 std::string answer_words(const sim::Record& sent, sim::Details details, const sim::Names& names) {
     const auto word = [&](TraceDetail key) {
-        std::string text = word_or_number(names.of(static_cast<sim::DetailKey>(key)).words,
-                                          details.find(key).value_or(0));
+        std::string text =
+            word_or_number(names.of(static_cast<sim::DetailKey>(key)).words, details.number(key));
         std::ranges::replace(text, '_', ' ');
         return text;
     };
     const bool has_reason = details.find(TraceDetail::reason).has_value();
     std::string text = word(TraceDetail::outcome);
-    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
+    const std::uint64_t next = details.number(TraceDetail::next_index);
     const auto term = details.find(TraceDetail::conflict_term);
     // Only our own Raft gives a reason for a rejection.
     constexpr auto rejected = static_cast<std::uint64_t>(kv::MessageOutcome::rejected);

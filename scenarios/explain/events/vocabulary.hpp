@@ -11,6 +11,7 @@
 namespace whitewater::explain {
 
 using kv::earlier;
+using kv::entry_of;
 using kv::has_kind;
 using kv::ResultWord;
 using kv::span_text;

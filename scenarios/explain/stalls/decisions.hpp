@@ -64,11 +64,13 @@ using raft::Role;
 class TraceQueries {
   public:
     // REQUIRES: all arguments outlive this object.
-    TraceQueries(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings);
+    TraceQueries(TraceIndex& index, const raft::Findings& findings);
 
-    const sim::Trace& trace() const { return trace_; }
+    const sim::Trace& trace() const { return index_.trace(); }
     TraceIndex& index() const { return index_; }
     const Record& operator[](Seq seq) const { return index_.event(seq); }
+    // Returns the state of the server after the event. It is valid until the next call.
+    const ServerView& view(NodeId server, Seq seq) const { return index_.server(server, seq); }
     // Returns the last event to examine. If the cluster failed to recover, that is the last one up
     // to the deadline, because later writes may get the cluster going again.
     Seq end() const { return end_; }
@@ -79,10 +81,10 @@ class TraceQueries {
     // These return the first matching event after `after`, or the last one up to `until`; 0 if
     // there is none.
     Seq first(const EventPattern& pattern, Seq after) const;
-    Seq last(const EventPattern& pattern, Seq until) const;
+    Seq last(const EventPattern& pattern, Seq until) const {
+        return index_.previous(pattern, until);
+    }
     Seq last(const EventPattern& pattern) const { return last(pattern, end()); }
-    // Returns the server's last event up to `until`.
-    Seq last_of(NodeId server, Seq until) const;
     // Returns the first matching arrival after `after` with which the receiver has heard from a
     // majority, counting itself; 0 if there is none. Returns `after` if the receiver alone is a
     // majority. REQUIRES: `after` is an event of the receiver.
@@ -112,7 +114,6 @@ class TraceQueries {
     Statement trigger_sentence(Seq seq) const;
 
   private:
-    const sim::Trace& trace_;
     TraceIndex& index_;
     const raft::Findings& findings_;
     Seq end_;

@@ -42,11 +42,9 @@ Seq last_interference(const TraceQueries& run) {
 void find_ignored_term(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const std::uint64_t next_term = stall.final_states[server].term.value + 1;
-    const auto later_messages = gets(server, append_entries)
-                                    .labeled(append_entries_reply)
-                                    .where(&EventPattern::min_term, next_term);
-    const auto adopts =
-        does(server, TraceKind::term_changed).where(&EventPattern::min_term, next_term);
+    const auto later_messages =
+        gets(server, append_entries).labeled(append_entries_reply).term_at_least(next_term);
+    const auto adopts = does(server, TraceKind::term_changed).term_at_least(next_term);
     if (!stall.repeats(later_messages)) return;
     const Seq arrival = run.first(later_messages, stall.since(adopts));
     if (arrival > stall.middle) return;
@@ -78,7 +76,7 @@ Seq StalledCluster::since(const EventPattern& pattern) const {
 }
 
 raft::Configuration StalledCluster::members_of(NodeId server) const {
-    return run.index().members(run.last_of(server, run.end()));
+    return run.index().members(run.index().last_of(server, run.end()));
 }
 
 void StalledCluster::blame(const Statement& decision) {
@@ -120,21 +118,18 @@ WrongDecision missing_action(const TraceQueries& run) {
     StalledCluster stall{run, last_interference(run)};
     const Duration stall_length = run[run.end()].time - run[stall.last_disturbance].time;
     if (stall.last_disturbance == 0 || stall_length < shortest_stall) return {};
-    stall.middle = stall.last_disturbance;
-    const Time halfway = run[stall.last_disturbance].time + stall_length / 2;
-    // The loop stops within the trace, because the event run.end() is later than `halfway`.
-    while (run[stall.middle + 1].time < halfway) ++stall.middle;
+    stall.middle = run.index().halfway(stall.last_disturbance, run.end());
     for (const NodeId server : run.index().servers())
-        stall.middle_states[server] = run.index().server(server, stall.middle);
+        stall.middle_states[server] = run.view(server, stall.middle);
     // The election of the server that leads the highest term at the end. With 0, `run[election]`
     // is an empty event of term 0.
     Seq election = 0;
     for (const NodeId server : run.index().servers()) {
-        stall.final_states[server] = run.index().server(server, run.end());
+        stall.final_states[server] = run.view(server, run.end());
         const ServerView& view = stall.final_states[server];
         if (view.is_up && stall.middle_states[server].is_up) stall.running.insert(server);
         if (view.role == Role::leader && view.term.value > run[election].term)
-            election = run.last(does(server, TraceKind::role_changed).labeled(Role::leader));
+            election = run.last(becomes(server, Role::leader));
     }
     if (election == 0 || election > stall.middle) {
         examine_elections(stall);

@@ -12,7 +12,7 @@ namespace {
 constexpr int max_rounds = 20;  // the most election rounds to examine for one server
 
 EventPattern wins(NodeId server) {
-    return does(server, TraceKind::role_changed).labeled(Role::leader);
+    return becomes(server, Role::leader);
 }
 
 EventPattern self_votes(NodeId server) {
@@ -59,8 +59,7 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
         if (deciding_vote == round_start) {  // the server alone is a majority
             statement.add("{0.node} started an election in term {0.term}.",
                           {run.cite(round_start)});
-            const Seq step_down = run.first(
-                does(server, TraceKind::role_changed).labeled(Role::follower), deciding_vote);
+            const Seq step_down = run.first(becomes(server, Role::follower), deciding_vote);
             if (step_down != 0 && run[step_down].term == run[round_start].term) {
                 statement.add(" It went back to being a follower in that term.",
                               {run.cite(step_down)});
@@ -68,7 +67,7 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
             }
         } else {
             statement = run.on_arrival(deciding_vote);
-            if (run.index().server(server, deciding_vote).role == Role::follower)
+            if (run.view(server, deciding_vote).role == Role::follower)
                 statement.add(
                     " It had asked at {0.time}, and was no candidate when the answer came.",
                     {run.cite(round_start)});
@@ -96,13 +95,12 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
 // Returns true if the voter was right to refuse this request. n2 may have had the better log at
 // that moment, or n3 may still have led, although neither is so at the end of the run.
 bool has_reason_to_refuse(const TraceQueries& run, const Record& arrival) {
-    const EntryId offered = last_entry(run.index(), arrival.peer, arrival.msg);
-    if (offered < last_entry(run.index(), arrival.node, arrival.seq)) return true;
-    for (const NodeId server : run.index().servers()) {
-        const ServerView& view = run.index().server(server, arrival.seq);
-        if (view.is_up && view.role == Role::leader) return true;
-    }
-    return false;
+    const EntryId offered = run.view(arrival.peer, arrival.msg).last_entry();
+    if (offered < run.view(arrival.node, arrival.seq).last_entry()) return true;
+    return run.index().servers().any_of([&](NodeId server) {
+        const ServerView& view = run.view(server, arrival.seq);
+        return view.is_up && view.role == Role::leader;
+    });
 }
 
 // Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
@@ -126,7 +124,7 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
         const Seq refusal = run.first(replies, arrival);
         if (arrival == 0 || refusal == 0) return;
         // In its current term, the voter may already have voted for another server.
-        if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
+        if (run[arrival].term <= run.view(requests.node, arrival).term.value) continue;
         const Seq sent = run[arrival].msg;
         if (has_reason_to_refuse(run, run[arrival])) continue;
         const EntryId named_last{Term{run.detail(sent, TraceDetail::last_term)},
@@ -135,7 +133,7 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
         // doesn't report its messages' details.
         const CitedFact candidate_state = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
-            named_last < last_entry(run.index(), requests.peer, sent))
+            named_last < run.view(requests.peer, sent).last_entry())
             return stall.blame(
                 Statement{sent}
                     .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}.",
@@ -178,8 +176,7 @@ void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
     for (const MessageKind kind : {pre_vote, request_vote}) {
         const EventPattern arrivals = gets(voter, kind).with(candidate);
         const EventPattern replies = sends(voter, reply_to(kind)).with(candidate);
-        if (stall.repeats(
-                arrivals.where(&EventPattern::min_term, stall.middle_states[voter].term.value)))
+        if (stall.repeats(arrivals.term_at_least(stall.middle_states[voter].term.value)))
             find_missing_reply(stall, arrivals, replies);
         find_wrong_refusal(stall, arrivals, replies);
     }
@@ -188,10 +185,9 @@ void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
 // Returns true if the server is a voter, and a majority of running servers has no better log.
 bool can_win(StalledCluster& stall, NodeId server) {
     const raft::Configuration members = stall.members_of(server);
-    NodeSet supporters;
-    for (const NodeId voter : stall.running)
-        if (stall.final_states[voter].last_entry() <= stall.final_states[server].last_entry())
-            supporters.insert(voter);
+    const EntryId own = stall.final_states[server].last_entry();
+    const NodeSet supporters =
+        stall.running.where([&](NodeId id) { return stall.final_states[id].last_entry() <= own; });
     return members.voters().contains(server) && members.is_met_by(supporters);
 }
 
@@ -233,8 +229,7 @@ void find_missing_candidate(StalledCluster& stall, NodeId server) {
         {stall.since(heartbeats), run.last(vote_requests(server)), run.last(self_votes(server))});
     // Each vote that a server grants puts off its own election.
     if (silence_start > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
-    const Seq pre_candidacy = run.first(
-        does(server, TraceKind::role_changed).labeled(Role::pre_candidate), silence_start);
+    const Seq pre_candidacy = run.first(becomes(server, Role::pre_candidate), silence_start);
     if (pre_candidacy != 0 && pre_candidacy < stall.middle) {
         Statement statement{pre_candidacy};
         statement.add(
@@ -282,14 +277,13 @@ void find_lost_leadership(StalledCluster& stall) {
     if (lost.seq == 0) return;
     Statement statement{lost.seq};
     statement.add("{0.node} became leader of term {0.term} at {0.time}", {run.cite(won.seq)});
-    Seq midterm = won.seq;
-    while (run[midterm + 1].time < won.time + (lost.time - won.time) / 2) ++midterm;
+    const Seq midterm = run.index().halfway(won.seq, lost.seq);
     const EventPattern acks = gets(won.node, append_entries_reply).in_term(won.term);
-    const Seq own_at_midterm = run.last_of(won.node, midterm);
+    const Seq own_at_midterm = run.index().last_of(won.node, midterm);
     const Seq confirmed = run.first_majority(acks, own_at_midterm);
     const EventCount late_appends = run.count(sends(won.node, append_entries), midterm, lost.seq);
     const EventPattern later_terms =
-        EventPattern{Kind::deliver, won.node}.where(&EventPattern::min_term, won.term + 1);
+        EventPattern{Kind::deliver, won.node}.term_at_least(won.term + 1);
     const Seq later_arrival = run.last(later_terms.labeled(append_entries_reply), lost.seq);
     // n2 wins, and at once hands its leadership to n1. It leaves before a heartbeat is due.
     const bool has_handed_over = run.last(sends(won.node, timeout_now), lost.seq) > won.seq;
@@ -348,9 +342,7 @@ void examine_elections(StalledCluster& stall) {
             if (voter != server) examine_voter(stall, server, voter);
     }
     if (stall.found) return;
-    NodeSet eligible;
-    for (const NodeId server : stall.running)
-        if (can_win(stall, server)) eligible.insert(server);
+    const NodeSet eligible = stall.running.where([&](NodeId id) { return can_win(stall, id); });
     for (const NodeId server : eligible) find_missing_candidate(stall, server);
     if (!eligible.is_empty()) return;
     for (const NodeId server : stall.running) find_blocking_learner(stall, server);

@@ -18,9 +18,7 @@ Seq first_unserved(const StalledCluster& stall, Access access, const EventPatter
     std::uint64_t count = 0;
     for (Seq seq = after + 1; seq <= run.end(); ++seq) {
         const Call* call = run.index().call(run[seq].op);
-        if (call == nullptr) continue;
-        const auto kind = static_cast<kv::OperationKind>(run[call->invoke].label);
-        if ((kind == kv::OperationKind::get) != (access == Access::read)) continue;
+        if (call == nullptr || call->is_read != (access == Access::read)) continue;
         if (serves.matches(run.trace(), run[seq])) count = 0;
         if (!gets(serves.node, request).matches(run.trace(), run[seq])) continue;
         if (count == 0) first = seq;
@@ -215,7 +213,7 @@ Statement refusal(const TraceQueries& run, const Record& reply) {
                   {run.cite(reply.seq), run.state(reply.node, reply.seq)});
     const Record& overload = run[run.last(does(reply.node, TraceKind::overloaded), reply.seq)];
     const Record& transfer = run[run.last(does(reply.node, TraceKind::transferring), reply.seq)];
-    const ServerView& server = run.index().server(reply.node, reply.seq);
+    const ServerView& server = run.view(reply.node, reply.seq);
     if (overload.seq != 0 && overload.cause == reply.cause)
         statement.add(", because it had too many uncommitted entries");
     else if (server.role == Role::leader && transfer.term == server.term.value &&
@@ -238,7 +236,7 @@ bool lacks_lease(const TraceQueries& run, const Record& arrival) {
 // Adds what has kept a server from serving a request, which it had from the event `held` on.
 Statement& add_obstacles(const TraceQueries& run, const Record& held, const Record& result,
                          Statement& statement) {
-    const Role role = run.index().server(held.node, held.seq).role;
+    const Role role = run.view(held.node, held.seq).role;
     if (role == Role::follower || role == Role::learner) return statement;
     const EventCount heard = run.count({Kind::deliver, held.node}, held.seq, result.seq);
     const bool has_majority =

@@ -46,7 +46,7 @@ Seq unused_change_in_log(const TraceQueries& run, const Record& event) {
     };
     const Record& change = run[run.last(changes(event.node), event.seq)];
     const Record& in_use = run[run.last(does(event.node, TraceKind::configured), event.seq)];
-    const ServerView server = run.index().server(event.node, event.seq);
+    const ServerView server = run.view(event.node, event.seq);
     if (change.a <= in_use.a || server.term_at({change.a}) != raft::Term{change.term}) return 0;
     const Seq append = run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
     // libraft's log begins with the first members, which are no change.
@@ -78,7 +78,7 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sta
             " The last change of members in its log was entry {0.index}, which {0.node} had "
             "appended at {0.time}.",
             {run.cite(change)});
-    else if (run.index().server(event.node, event.seq).role == Role::leader)
+    else if (run.view(event.node, event.seq).role == Role::leader)
         statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 
@@ -117,7 +117,7 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
     // The administrator's calls into a Raft have no events. If the trace ends with an action of the
     // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
     const bool has_surely_failed = !run.index().finding()->servers.empty() ||
-                                   run.index().server(event.node, event.seq).role == Role::leader ||
+                                   run.view(event.node, event.seq).role == Role::leader ||
                                    run.last(does(nobody, TraceKind::requested)) == 0;
     Statement statement;
     if (event.kind == Kind::deliver) {
@@ -154,7 +154,7 @@ bool had_bad_disk(const TraceQueries& run, NodeId server) {
     const EventPattern faults{Kind::fault_on};
     for (Seq seq = run.first(faults, 0); seq != 0; seq = run.first(faults, seq))
         if (run.index().begins<Wipe, DiskRestore, DiskRots, DiskLoses, DiskFails, DiskFull>(seq) &&
-            run.index().details(seq).nodes(sim::DetailKey::nodes).contains(server))
+            run.index().nodes(seq).contains(server))
             return true;
     return false;
 }
@@ -187,8 +187,7 @@ WrongDecision cause_of_server_exit(const TraceQueries& run) {
     // A server that has read its state back may still fail later in the same call.
     const bool has_recovered = run.first(does(event.node, TraceKind::recovered), input.seq) != 0;
     if (input.kind == Kind::boot && !has_recovered) return failed_start(run, input, exit_message);
-    if (!run.index().server(event.node, event.seq).is_up || !run.sees({raft::Evidence::log}))
-        return {};
+    if (!run.view(event.node, event.seq).is_up || !run.sees({raft::Evidence::log})) return {};
     return failed_call(run, event, exit_message);
 }
 

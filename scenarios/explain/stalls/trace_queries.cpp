@@ -5,9 +5,8 @@
 
 namespace whitewater::explain::decisions {
 
-TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
-                           const raft::Findings& findings)
-    : trace_(trace), index_(index), findings_(findings), end_(index.last()) {
+TraceQueries::TraceQueries(TraceIndex& index, const raft::Findings& findings)
+    : index_(index), findings_(findings), end_(index.last()) {
     const sim::TraceFinding* finding = index.finding();
     if (finding == nullptr || !finding_kind(*finding).is(Family::recovery)) return;
     while (end_ > 0 && index.event(end_).time > finding->at) --end_;
@@ -15,17 +14,8 @@ TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
 
 Seq TraceQueries::first(const EventPattern& pattern, Seq after) const {
     for (Seq seq = after + 1; seq <= end(); ++seq)
-        if (pattern.matches(trace_, index_.event(seq))) return seq;
+        if (pattern.matches(trace(), index_.event(seq))) return seq;
     return 0;
-}
-
-Seq TraceQueries::last(const EventPattern& pattern, Seq until) const {
-    while (until > 0 && !pattern.matches(trace_, index_.event(until))) --until;
-    return until;
-}
-
-Seq TraceQueries::last_of(NodeId server, Seq until) const {
-    return index_.previous(server, until, [](const Record&) { return true; });
 }
 
 // Returns the first matching arrival after `after` with which the receiver has heard from a
@@ -44,7 +34,7 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
     const Seq configured = last(does(arrivals.node, TraceKind::configured), after);
     if (configured != 0 && index_.members(configured) != members) return 0;
     const bool counts_majorities =
-        sees({raft::Evidence::members}) && kv::quorum_sizes_in(trace_).empty();
+        sees({raft::Evidence::members}) && kv::quorum_sizes_in(trace()).empty();
     return counts_majorities && index_.members(seq) == members ? seq : 0;
 }
 
@@ -64,12 +54,12 @@ Seq TraceQueries::triggering_input(Seq seq) const {
 }
 
 std::uint64_t TraceQueries::detail(Seq seq, TraceDetail key) const {
-    return index_.details(index_.event(seq).msg).find(key).value_or(0);
+    return index_.details(index_.event(seq).msg).number(key);
 }
 
 // Sums up the log as one range of entries for each of its last few terms.
 CitedFact TraceQueries::state(NodeId server, Seq moment) const {
-    const Seq own_event = last_of(server, moment);
+    const Seq own_event = index_.last_of(server, moment);
     CitedState state = index_.state(server, own_event);
     state.has_snapshot = snapshot_index_at(index_, server, own_event) != Index{};
     std::vector<CitedState::Run>& log = state.log.emplace();

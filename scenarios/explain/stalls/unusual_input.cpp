@@ -23,13 +23,6 @@ Duration usual_latency(const TraceQueries& run) {
     return *median;
 }
 
-// Returns the event that ends the fault, or the empty event if it never ends.
-const Record& end_of(const TraceQueries& run, const Record& fault) {
-    return run[run.index().next(fault.node, fault.seq, [&](const Record& event) {
-        return event.kind == Kind::fault_off && event.a == fault.a;
-    })];
-}
-
 // Returns true if the fault copied the message, or accounts for at least half of its time in
 // flight up to `until`. So `slow n1 -> n2 by 1ms` isn't named if a `hold` has kept it for a second.
 bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& message) {
@@ -42,7 +35,7 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
     const bool hits_message = effect_on_messages(sim::row_of(fault)) == message.fate &&
                               fault.seq < sent.seq && is_on_links(details, sent);
     if (!pauses_receiver && !hits_message) return false;
-    const Record& end = end_of(run, fault);
+    const Record& end = run[run.index().end_of_fault(fault.seq)];
     if (end.seq != 0 && end.seq < sent.seq) return false;
     if (message.fate == MessageFate::repeated) return true;
     const Time kept_until = end.seq == 0 ? until : std::min(end.time, until);
@@ -55,8 +48,8 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
 // Returns true if the fault adds a delay far above the usual latency, and the message had that one.
 bool has_delay_of(const TraceQueries& run, Seq fault, const Journey& message) {
     const std::int64_t longest_usual = 5 * usual_latency(run).us;
-    const auto delay = static_cast<std::int64_t>(
-        run.index().details(fault).find(sim::DetailKey::by_us).value_or(0));
+    const auto delay =
+        static_cast<std::int64_t>(run.index().details(fault).number(sim::DetailKey::by_us));
     const std::int64_t flight = (run[message.until].time - run[message.sent].time).us;
     return delay > longest_usual && flight >= delay && flight - delay <= longest_usual;
 }
@@ -153,9 +146,8 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const bool is_copy = shows(MessageFate::repeated, arrival);
     const bool is_late = is_delayed(run, arrival);
     // The term of a pre-vote needn't be that of its sender.
-    const bool is_outdated =
-        kind != pre_vote && kind != pre_vote_reply && arrival.term != 0 &&
-        arrival.term < run.index().server(arrival.node, arrival.seq).term.value;
+    const bool is_outdated = kind != pre_vote && kind != pre_vote_reply && arrival.term != 0 &&
+                             arrival.term < run.view(arrival.node, arrival.seq).term.value;
     const bool is_reordered = is_overtaken(run, arrival);
     const bool has_odd_timing = is_copy || is_late || is_reordered;
     if (!has_odd_timing && !is_outdated) return {};

@@ -20,7 +20,7 @@ class WrongMessageFinder {
     // snapshots, and appends that don't fit. REQUIRES: it gets all events in order.
     WrongDecision read(const Record& event) {
         if (event.kind == Kind::fault_on && sim::row_of(event).verb == "disk")
-            bad_disks_ = bad_disks_ | run_.index().details(event.seq).nodes(sim::DetailKey::nodes);
+            bad_disks_ = bad_disks_ | run_.index().nodes(event.seq);
         if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::snapshot_loaded)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::appended)) return wrong_acceptance(event);
@@ -35,7 +35,7 @@ class WrongMessageFinder {
             return {};
         // The original message was already checked.
         if (details.find(TraceDetail::retransmission)) return {};
-        reports_prev_term_ |= details.find(TraceDetail::prev_term).value_or(0) != 0;
+        reports_prev_term_ |= details.number(TraceDetail::prev_term) != 0;
         if (kind == append_entries) return wrong_append(event);
         if (kind == request_vote) return overstated_log(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
@@ -45,7 +45,7 @@ class WrongMessageFinder {
 
   private:
     const ServerView& view_at(const Record& event) const {
-        return run_.index().server(event.node, event.seq);
+        return run_.view(event.node, event.seq);
     }
 
     // Returns true if a correct follower has no reason to reject the append that arrives.
@@ -114,8 +114,7 @@ class WrongMessageFinder {
         if (entry.a != previous.value + 1 || named_term == Term{}) return {};
         if (view_at(entry).term_at(previous) == named_term) return {};
         // If the sender has another entry at this index, the saved one came from an earlier append.
-        const Term senders_term =
-            run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a});
+        const Term senders_term = run_.view(arrival.peer, entry.seq).term_at(Index{entry.a});
         if (senders_term.value != entry.term) return {};
         return run_.on_arrival(arrival.seq)
             .about(entry.seq)
@@ -251,8 +250,8 @@ bool still_matters(const TraceQueries& run, const Record& wrong, Seq later, Node
         });
         return replaced == 0 || replaced >= later;
     }
-    const Term term = run.index().server(wrong.node, wrong.seq).term;
-    return run.index().server(involving == nobody ? wrong.node : involving, later).term <= term;
+    const Term term = run.view(wrong.node, wrong.seq).term;
+    return run.view(involving == nobody ? wrong.node : involving, later).term <= term;
 }
 
 }  // namespace
@@ -303,7 +302,7 @@ WrongDecision unacknowledged_commit(const TraceQueries& run, const Record& arriv
 // Returns true if the append shows that the follower's log equals the leader's up to `index`.
 bool confirms_log(const TraceQueries& run, const Record& arrival, Index index) {
     const Index previous{run.detail(arrival.seq, TraceDetail::prev_index)};
-    const Term own_term = run.index().server(arrival.node, arrival.seq).term_at(previous);
+    const Term own_term = run.view(arrival.node, arrival.seq).term_at(previous);
     const Term named_term{run.detail(arrival.seq, TraceDetail::prev_term)};
     return own_term == named_term && index.value <= arrival.a;
 }
@@ -312,7 +311,7 @@ bool confirms_log(const TraceQueries& run, const Record& arrival, Index index) {
 
 WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
     const Index commit{run.detail(arrival.seq, TraceDetail::commit)};
-    const Index last = run.index().server(arrival.node, arrival.seq).last;
+    const Index last = run.view(arrival.node, arrival.seq).last;
     if (arrival.a != 0 || commit <= last) return {};
     return unacknowledged_commit(run, arrival);
 }
@@ -328,8 +327,8 @@ WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event
     // An append with a lower commit index can't be what made the follower commit this entry.
     if (run.detail(arrival.seq, TraceDetail::commit) < index.value) return {};
 
-    const Term leaders_term = run.index().server(arrival.peer, arrival.msg).term_at(index);
-    const Term own_term = run.index().server(event.node, event.seq).term_at(index);
+    const Term leaders_term = run.view(arrival.peer, arrival.msg).term_at(index);
+    const Term own_term = run.view(event.node, event.seq).term_at(index);
     // The term 0 means that a log has no entry at that index, so there is nothing to compare.
     if (leaders_term == Term{} || own_term == Term{} || own_term == leaders_term) return {};
 

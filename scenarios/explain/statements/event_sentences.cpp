@@ -122,7 +122,7 @@ std::string filled_in(const char* form, const CitedEvent& event) {
         kv::is_final_label(event.request) ? kv::final_write_of(event.text) : std::nullopt;
     const std::string value =
         write ? "the value of " + *write : '"' + kv::shortened(event.text) + '"';
-    const std::string entry = kv::name({raft::Term{record.term}, raft::Index{record.a}});
+    const std::string entry = kv::name(entry_of(record));
     return fmt::format(
         fmt::runtime(form), fmt::arg("node", node), fmt::arg("server", server),
         fmt::arg("peer", record.peer == record.node ? "itself" : name_of(record.peer)),

@@ -31,10 +31,12 @@ EventPattern EventPattern::index_at_least(std::uint64_t index) const {
     return where(&EventPattern::min_index, index);
 }
 
+EventPattern EventPattern::at_index(std::uint64_t index) const {
+    return index_at_least(index).where(&EventPattern::max_index, index);
+}
+
 EventPattern EventPattern::of_entry(raft::EntryId entry) const {
-    return in_term(entry.term.value)
-        .index_at_least(entry.index.value)
-        .where(&EventPattern::max_index, entry.index.value);
+    return in_term(entry.term.value).at_index(entry.index.value);
 }
 
 EventPattern EventPattern::of_operation(OperationId op) const {
@@ -60,8 +62,8 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
         details.find(TraceDetail::outcome) || kv::last_term_of_fetch(event, details) == event.term;
     if (answer != Answer::any && (!has_answer || is_refusal(details) != (answer == Answer::no)))
         return false;
-    return details.find(TraceDetail::commit).value_or(0) >= min_commit &&
-           details.find(TraceDetail::prev_index).value_or(0) < previous_below;
+    return details.number(TraceDetail::commit) >= min_commit &&
+           details.number(TraceDetail::prev_index) < previous_below;
 }
 
 EventPattern sends(NodeId server, raft::MessageKind kind) {
@@ -76,8 +78,12 @@ EventPattern does(NodeId server, TraceKind kind) {
     return {static_cast<sim::Kind>(kind), server};
 }
 
+EventPattern becomes(NodeId server, raft::Role role) {
+    return does(server, TraceKind::role_changed).labeled(role);
+}
+
 EventPattern wins(NodeId server, raft::Term term) {
-    return does(server, TraceKind::role_changed).labeled(raft::Role::leader).in_term(term.value);
+    return becomes(server, raft::Role::leader).in_term(term.value);
 }
 
 }  // namespace whitewater::explain

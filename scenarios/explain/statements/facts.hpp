@@ -32,8 +32,12 @@ struct EventPattern {
     // Requires a reply that says yes, or one that says no.
     EventPattern with_answer(Answer required) const;
     EventPattern in_term(std::uint64_t term) const;
+    EventPattern term_at_least(std::uint64_t term) const {
+        return where(&EventPattern::min_term, term);
+    }
     // Requires that the event's log index is at least `index`.
     EventPattern index_at_least(std::uint64_t index) const;
+    EventPattern at_index(std::uint64_t index) const;
     EventPattern of_entry(raft::EntryId entry) const;
     EventPattern of_operation(OperationId op) const;
 
@@ -58,6 +62,7 @@ struct EventPattern {
 EventPattern sends(NodeId server, raft::MessageKind kind);
 EventPattern gets(NodeId server, raft::MessageKind kind);
 EventPattern does(NodeId server, TraceKind kind);
+EventPattern becomes(NodeId server, raft::Role role);
 EventPattern wins(NodeId server, raft::Term term);
 
 // An event, with the contents of its message if it sends, delivers, or drops one.

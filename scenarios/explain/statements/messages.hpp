@@ -104,8 +104,7 @@ bool answers_snapshot(const sim::Record& arrival, EventAt event_at) {
 // Returns true if the reply with these details is known to say no.
 inline bool is_refusal(sim::Details reply) {
     using enum kv::MessageOutcome;
-    const auto outcome =
-        static_cast<kv::MessageOutcome>(reply.find(TraceDetail::outcome).value_or(0));
+    const auto outcome = static_cast<kv::MessageOutcome>(reply.number(TraceDetail::outcome));
     return outcome == refused || outcome == rejected || outcome == busy || outcome == expired;
 }
 

@@ -20,8 +20,8 @@ std::string append_phrase(std::uint64_t last, sim::Details details) {
     // The last index is 0 if the append names no entry at all.
     if (details.is_empty())
         return last == 0 ? "a heartbeat" : fmt::format("an append up to entry {}", last);
-    const std::uint64_t previous = details.find(TraceDetail::prev_index).value_or(0);
-    const std::uint64_t commit = details.find(TraceDetail::commit).value_or(0);
+    const std::uint64_t previous = details.number(TraceDetail::prev_index);
+    const std::uint64_t commit = details.number(TraceDetail::commit);
     if (last == 0 && previous == 0) return fmt::format("a heartbeat with commit index {}", commit);
     std::string text = "an empty append (";
     if (last == previous + 1) text = fmt::format("an append of entry {} (", last);
@@ -29,7 +29,7 @@ std::string append_phrase(std::uint64_t last, sim::Details details) {
         text = fmt::format("an append of entries {} to {} (", previous + 1, last);
     if (previous != 0)
         text += fmt::format("after entry {} of term {}, ", previous,
-                            raft::Term{details.find(TraceDetail::prev_term).value_or(0)});
+                            raft::Term{details.number(TraceDetail::prev_term)});
     return text + fmt::format("commit index {})", commit);
 }
 
@@ -53,7 +53,7 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
     if (field == "peer") return name_of(event.peer);
     if (field == "index") return std::to_string(event.a);
     if (field == "term") return raft::term_text({event.term});
-    if (field == "entry") return kv::name({raft::Term{event.term}, raft::Index{event.a}});
+    if (field == "entry") return kv::name(entry_of(event));
     if (field == "operation") return kv::operation_text(event.node, cited.request);
     if (field == "time") return to_text(event.time);
     if (field == "text") return '"' + cited.text + '"';

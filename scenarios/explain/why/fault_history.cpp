@@ -83,7 +83,7 @@ bool FaultHistory::has_delayed(const EventSpan& fault, const Record& sent, Seq a
         return false;
     if (arrival == 0) return true;
     if (holds_back) return arrival > fault.last;
-    const auto added_us = trace_.details_of(fault.first).find(sim::DetailKey::by_us).value_or(0);
+    const auto added_us = trace_.details_of(fault.first).number(sim::DetailKey::by_us);
     return (event(arrival).time - sent.time).us >= static_cast<std::int64_t>(added_us);
 }
 
@@ -194,6 +194,14 @@ const Record* EventSearch::first_in(EventSpan span, const EventTest& test) const
     return nullptr;
 }
 
+const Record* EventSearch::last_in(EventSpan span, const EventPattern& pattern) const {
+    return last_in(span, [&](const Record& event) { return pattern.matches(trace_, event); });
+}
+
+const Record* EventSearch::first_in(EventSpan span, const EventPattern& pattern) const {
+    return first_in(span, [&](const Record& event) { return pattern.matches(trace_, event); });
+}
+
 const Record* EventSearch::newest_leader(Seq until) const {
     const Record* newest = nullptr;
     for (Seq seq = 1; seq <= until; ++seq) {
@@ -225,9 +233,8 @@ const Record* EventSearch::end_of_leadership(const Record& election, Seq until) 
 }
 
 std::uint64_t EventSearch::term_after_input(const Record& change) const {
-    const Record* next = first_in({change.seq, trace_.records.size()}, [&](const Record& event) {
-        return event.node == change.node && has_kind(event, TraceKind::term_changed);
-    });
+    const Record* next =
+        first_in({change.seq, trace_.records.size()}, does(change.node, TraceKind::term_changed));
     return next != nullptr && next->cause == change.cause ? next->term : change.term;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/interface/types.hpp"
+#include "scenarios/explain/statements/facts.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::explain {
@@ -38,6 +39,9 @@ class EventSearch {
     // These return the last or the first event of the span that passes the test, or null.
     const sim::Record* last_in(EventSpan span, const EventTest& test) const;
     const sim::Record* first_in(EventSpan span, const EventTest& test) const;
+    // These do the same for the events that match a pattern.
+    const sim::Record* last_in(EventSpan span, const EventPattern& pattern) const;
+    const sim::Record* first_in(EventSpan span, const EventPattern& pattern) const;
     // Returns the election of the highest term up to the event, or null. A candidate whose votes
     // were delayed can win an old term late.
     const sim::Record* newest_leader(sim::Seq until) const;

@@ -9,6 +9,7 @@
 #include "raft/interface/consensus.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/vocabulary.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "scenarios/explain/why/obstacles.hpp"
 
 namespace whitewater::explain {
@@ -18,8 +19,7 @@ namespace {
 // Another Raft may not say what its messages are.
 bool may_be_heartbeat(const Record& message) {
     const raft::MessageKind kind{message.label};
-    return kind == raft::MessageKind::append_entries ||
-           kind == raft::MessageKind::install_snapshot || kind == raft::MessageKind::other;
+    return is_replication(kind) || kind == raft::MessageKind::other;
 }
 
 EventTest heartbeats_between(NodeId leader, NodeId follower) {
@@ -199,11 +199,10 @@ class ReasonFinder {
     void explain_late_votes(const Record& victory) {
         const EventSpan candidacy{search_.start_of_candidacy(victory).seq, victory.seq};
         for (const NodeId peer : search_.peers_of(victory.node, candidacy)) {
-            const Record* vote = search_.last_in(candidacy, [&](const Record& event) {
-                return has_kind(event, TraceKind::voted) && event.node == peer &&
-                       event.peer == victory.node && event.term == victory.term;
-            });
-            if (vote != nullptr) add_link(victory.node, peer, candidacy);
+            const auto votes =
+                does(peer, TraceKind::voted).with(victory.node).in_term(victory.term);
+            if (search_.last_in(candidacy, votes) != nullptr)
+                add_link(victory.node, peer, candidacy);
         }
     }
 
@@ -238,9 +237,8 @@ class ReasonFinder {
     // be from an earlier term.
     void add_transfer(const Record& order) {
         const NodeId successor = order.node;
-        const Record* victory = search_.last_in({1, order.seq}, [successor](const Record& event) {
-            return event.node == successor && wins_election(event);
-        });
+        const Record* victory =
+            search_.last_in({1, order.seq}, becomes(successor, raft::Role::leader));
         add_step(order);
         add_request({victory == nullptr ? 1 : victory->seq, order.seq}, [&](const Record& request) {
             const NodeSet nodes = trace_.details_of(request.seq).nodes(sim::DetailKey::nodes);
@@ -284,10 +282,8 @@ class ReasonFinder {
         // Look at each follower from right after it sent the last message that reached the leader.
         // `msg` is the event of a message's send.
         for (const NodeId follower : search_.peers_of(end.node, reign)) {
-            const Record* reply = search_.last_in(reign, [&](const Record& event) {
-                return event.kind == sim::Kind::deliver && event.node == end.node &&
-                       event.peer == follower;
-            });
+            const Record* reply =
+                search_.last_in(reign, EventPattern{Kind::deliver, end.node, follower});
             add_link(end.node, follower,
                      {reply == nullptr ? reign.first : reply->msg + 1, end.seq});
         }
@@ -308,22 +304,16 @@ class ReasonFinder {
     void explain_truncation(const Record& truncation) {
         const EventSpan past{1, truncation.seq};
         // `a` is the index of an appended entry, and the first index that a truncation removes.
-        const Record* removed = search_.last_in(past, [&truncation](const Record& event) {
-            return has_kind(event, TraceKind::appended) && event.node == truncation.node &&
-                   event.a == truncation.a;
-        });
+        const Record* removed = search_.last_in(
+            past, does(truncation.node, TraceKind::appended).at_index(truncation.a));
         if (removed == nullptr) return follow_causes(truncation);
         // This is never null, because `removed` itself passes the test.
-        const Record* origin = search_.first_in(past, [removed](const Record& event) {
-            return has_kind(event, TraceKind::appended) && event.a == removed->a &&
-                   event.term == removed->term;
-        });
-        const Record* old_election = search_.first_in(past, [removed](const Record& event) {
-            return wins_election(event) && event.term == removed->term;
-        });
-        const Record* new_election = search_.first_in(past, [removed](const Record& event) {
-            return wins_election(event) && event.term > removed->term;
-        });
+        const Record* origin =
+            search_.first_in(past, does(nobody, TraceKind::appended).of_entry(entry_of(*removed)));
+        const EventPattern elections = becomes(nobody, raft::Role::leader);
+        const Record* old_election = search_.first_in(past, elections.in_term(removed->term));
+        const Record* new_election =
+            search_.first_in(past, elections.term_at_least(removed->term + 1));
         // A snapshot, or a Raft with a bug, removes entries without another leader.
         if (old_election == nullptr || new_election == nullptr) return follow_causes(truncation);
         add_step(*origin);
@@ -346,18 +336,13 @@ class ReasonFinder {
         obstacles_.add_messages(wait, is_of_operation);
         const NodeSet asked = search_.peers_of(call.node, wait);
         for (const NodeId server : asked) obstacles_.add_server(server, wait);
-        const Record* arrival = search_.first_in(wait, [&](const Record& event) {
-            return event.kind == sim::Kind::deliver && is_of_operation(event);
-        });
-        if (arrival == nullptr) return;
+        const auto last_of_operation = [&](const EventPattern& pattern) {
+            return search_.last_in(wait, pattern.of_operation(timeout.op));
+        };
+        if (last_of_operation({Kind::deliver}) == nullptr) return;
 
-        const Record* proposal = search_.last_in(wait, [&](const Record& event) {
-            return has_kind(event, TraceKind::proposed) && is_of_operation(event);
-        });
-        const Record* reply = search_.last_in(wait, [&](const Record& event) {
-            return event.kind == sim::Kind::deliver && event.node == call.node &&
-                   is_of_operation(event);
-        });
+        const Record* proposal = last_of_operation(does(nobody, TraceKind::proposed));
+        const Record* reply = last_of_operation({Kind::deliver, call.node});
         if (proposal != nullptr) add_step(*proposal);
         if (reply != nullptr) add_step(*reply);
 

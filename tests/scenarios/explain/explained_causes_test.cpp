@@ -72,8 +72,7 @@ TEST(ExplainedInput, OfAnAcknowledgmentIsNoMessageOfALaterTerm) {
                                  .term = term});
         explain::TraceIndex index(trace);
         const raft::Findings findings;
-        return explain::decisions::TraceQueries(trace, index, findings)
-            .triggering_input(arrival + 1);
+        return explain::decisions::TraceQueries(index, findings).triggering_input(arrival + 1);
     };
     EXPECT_NE(input_of_acknowledgment(5), 0U);
     EXPECT_EQ(input_of_acknowledgment(3), 0U);
@@ -158,7 +157,7 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     const sim::Trace& trace = run_of("lost_append_not_resent").trace;
     explain::TraceIndex index(trace);
     const raft::Findings findings;
-    const explain::decisions::TraceQueries run(trace, index, findings);
+    const explain::decisions::TraceQueries run(index, findings);
     const explain::Statement decision = explain::decisions::missing_action(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
     for (std::size_t i = 0; i < decision.facts.size(); ++i) {
