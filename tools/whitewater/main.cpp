@@ -20,7 +20,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools {
 
@@ -197,7 +197,7 @@ int run_program(const Words& words) {
     try {
         out_of_memory_message = lack_of_memory(words);
         usual_termination = std::set_terminate(terminate_program);
-        return dispatch(words);
+        return call_command(dispatch, words);
     } catch (const std::bad_alloc&) {
         print_err("{}\n", out_of_memory_message);
         return exit_code(scenarios::Verdict::usage);

@@ -11,6 +11,7 @@
 #include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -57,7 +58,7 @@ inline CommandResult result_of(int (*command)(const Words&), const Words& words)
     ::testing::internal::CaptureStdout();
     ::testing::internal::CaptureStderr();
     CommandResult result;
-    result.code = final_exit_code(command(words));
+    result.code = final_exit_code(call_command(command, words));
     result.out = ::testing::internal::GetCapturedStdout();
     result.err = ::testing::internal::GetCapturedStderr();
     return result;

@@ -19,7 +19,6 @@
 
 namespace whitewater::server {
 
-using tools::report_errors;
 using tools::text_of;
 
 namespace {
@@ -302,21 +301,19 @@ int bench_command(const Words& words) {
         "sends its next request as soon as the previous one completes. The keys start with bench/ "
         "and are not deleted afterward. Exits with 4 if no request succeeds.\n",
         false};
-    Parsed parsed;
-    if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
-    Result<LoadSettings> settings = settings_of(parsed);
-    if (!settings) return report_errors(settings.errors());
+    const Parsed parsed = tools::parse_words(words, options, help);
+    LoadSettings settings = tools::or_refuse(settings_of(parsed));
 
     std::string history;
     const std::string history_file = file_of(parsed, "history");
-    if (!history_file.empty()) settings->record = [&](std::string_view l) { history += l; };
+    if (!history_file.empty()) settings.record = [&](std::string_view l) { history += l; };
     if (isatty(STDERR_FILENO) != 0)
-        settings->progress = [](Duration so_far, std::uint64_t answers) {
+        settings.progress = [](Duration so_far, std::uint64_t answers) {
             tools::print_err_bytes(fmt::format("\033[K{}s: {} requests per second\r",
                                                so_far.us / 1'000'000, per_second(answers, so_far)));
         };
-    const LoadResult result = run_load(*settings);
-    if (settings->progress) tools::print_err_bytes("\033[K");
+    const LoadResult result = run_load(settings);
+    if (settings.progress) tools::print_err_bytes("\033[K");
     if (!history_file.empty()) tools::write_output(history_file, history);
     (parsed.has("json") ? print_json : print_text)(result);
     if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);

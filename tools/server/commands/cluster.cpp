@@ -195,29 +195,25 @@ int cluster_command(const Words& words) {
     add("nodes", value("N", "3"), "create a new cluster with N servers");
     add("port", value("P", "2379"), "listen for clients on ports P, P+10, ... in a new cluster");
     add("trace", "write journals for 'whitewater trace merge' in a new cluster");
-    Parsed parsed;
-    if (const auto code = tools::parse_words(words, options, cluster_help, parsed)) return *code;
+    const Parsed parsed = tools::parse_words(words, options, cluster_help);
     const std::string name = parsed.files.empty() ? "" : parsed.files.front();
     const auto* const action = std::ranges::find(actions, name, &Action::name);
     if (action == actions.end()) {
         std::vector<std::string_view> names(actions.size());
         std::ranges::transform(actions, names.begin(), std::mem_fn(&Action::name));
-        return report_errors(
-            {about("cluster", fmt::format("expected one of {}{}", fmt::join(names, ", "),
-                                          scenarios::did_you_mean(name, names)))});
+        tools::refuse("cluster", fmt::format("expected one of {}{}", fmt::join(names, ", "),
+                                             scenarios::did_you_mean(name, names)));
     }
     const fs::path folder = file_of(parsed, "dir");
     const fs::path file = folder / "cluster.yaml";
     if (!fs::exists(file)) {
         if (action->run != start)
-            return report_errors(
-                {about(folder, "no cluster is here; 'cluster start' creates one")});
-        if (const auto errors = create(file, parsed); !errors.empty()) return report_errors(errors);
+            tools::refuse(folder, "no cluster is here; 'cluster start' creates one");
+        tools::refuse_any(create(file, parsed));
     }
-    Result<Config> config = load_config(file);
-    if (!config) return report_errors(config.errors());
-    if (const auto error = contradiction(parsed, *config)) return report_errors({*error});
-    const LocalCluster cluster(folder, std::move(*config));
+    Config config = tools::or_refuse(load_config(file));
+    tools::refuse_any(contradiction(parsed, config));
+    const LocalCluster cluster(folder, std::move(config));
     const Result<NodeSet> servers =
         servers_for(*action, {parsed.files.begin() + 1, parsed.files.end()}, cluster);
     return servers ? action->run(cluster, *servers) : report_errors(servers.errors());

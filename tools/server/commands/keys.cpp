@@ -104,25 +104,23 @@ class Request {
 
 int perform(const Parsed& parsed, KvMethod method, const google::protobuf::MessageLite& request,
             google::protobuf::MessageLite& response) {
-    const auto targets = targets_of(parsed);
-    if (!targets) return report_errors(targets.errors());
-    return Request(*targets, {path_of(method), request.SerializeAsString()}).perform(response);
+    const auto targets = tools::or_refuse(targets_of(parsed));
+    return Request(targets, {path_of(method), request.SerializeAsString()}).perform(response);
 }
 
-// Adds the exit codes to the help. Returns the exit code if the command ends here.
-std::optional<int> parse(const Words& words, tools::Help help, std::size_t operands,
-                         Parsed& parsed) {
+// Parses the words of a command with this many operands, and adds the exit codes to its help.
+Parsed parse(const Words& words, tools::Help help, std::size_t operands) {
     help.about +=
         "\nExit codes: 0 done, 1 no such key, 2 bad input, 4 not done, 8 the outcome is unknown.\n";
     help.needs_file = false;
     po::options_description options("options");
     if (operands == 1) options.add_options()("prefix", "match all keys that start with KEY");
     add_target_options(options);
-    if (const auto code = tools::parse_words(words, options, help, parsed)) return code;
-    if (parsed.files.size() == operands) return std::nullopt;
+    Parsed parsed = tools::parse_words(words, options, help);
+    if (parsed.files.size() == operands) return parsed;
     tools::print_err("whitewater: name a key{}\n{}\n", operands == 1 ? "" : " and a value",
                      help.usage);
-    return 2;
+    throw tools::EarlyExit(2);
 }
 
 template <class Message>
@@ -145,8 +143,7 @@ int key_put_command(const Words& words) {
     const tools::Help help{"usage: whitewater put [OPTION]... KEY VALUE",
                            "Writes a key to a real cluster. If VALUE is -, it is read from "
                            "standard input. Arguments after -- may start with a dash."};
-    Parsed parsed;
-    if (const auto code = parse(words, help, 2, parsed)) return *code;
+    const Parsed parsed = parse(words, help, 2);
     etcd::PutRequest request;
     request.set_key(parsed.files[0]);
     request.set_value(parsed.files[1]);
@@ -163,8 +160,7 @@ int key_get_command(const Words& words) {
         "usage: whitewater get [OPTION]... KEY",
         "Reads a key from a real cluster and prints its value. The read is linearizable. With "
         "--prefix, it prints one line per key: the key, a tab, and the value."};
-    Parsed parsed;
-    if (const auto code = parse(words, help, 1, parsed)) return *code;
+    const Parsed parsed = parse(words, help, 1);
     etcd::RangeResponse response;
     const auto request = for_keys<etcd::RangeRequest>(parsed);
     if (const int code = perform(parsed, KvMethod::range, request, response)) return code;
@@ -183,8 +179,7 @@ int key_get_command(const Words& words) {
 int key_delete_command(const Words& words) {
     const tools::Help help{"usage: whitewater delete [OPTION]... KEY",
                            "Deletes a key from a real cluster. A missing key is not an error."};
-    Parsed parsed;
-    if (const auto code = parse(words, help, 1, parsed)) return *code;
+    const Parsed parsed = parse(words, help, 1);
     etcd::DeleteRangeResponse response;
     const auto request = for_keys<etcd::DeleteRangeRequest>(parsed);
     if (const int code = perform(parsed, KvMethod::delete_range, request, response)) return code;

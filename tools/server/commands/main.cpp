@@ -4,7 +4,7 @@
 
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::server {
 
@@ -18,7 +18,7 @@ int dispatch(const Words& words) {
         return tools::report_errors(
             {about("whitewater-server", "'whitewater --help' lists the commands")});
     try {
-        return commands.at(words.front())(Words(words.begin() + 1, words.end()));
+        return tools::call_command(commands.at(words.front()), {words.begin() + 1, words.end()});
     } catch (const std::system_error& failure) {
         return tools::report_errors({about("whitewater", failure.what())});
     } catch (const std::exception& failure) {

@@ -11,7 +11,6 @@
 
 namespace whitewater::server {
 
-using tools::report_errors;
 using tools::text_of;
 
 namespace {
@@ -77,19 +76,14 @@ int serve_command(const Words& words) {
         "Exit codes: 0 stopped, 2 invalid settings, or corrupt or outdated data, 4 a port or the "
         "disk can't be used.\n",
         false};
-    Parsed parsed;
-    if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;
+    const Parsed parsed = tools::parse_words(words, options, help);
     if (!parsed.files.empty())
-        return report_errors({about(parsed.files.front(), "to name a file, write --config FILE")});
-    const Result<Config> config = load_config(file_of(parsed, "config"));
-    if (!config) return report_errors(config.errors());
-    if (!parsed.has("node"))
-        return report_errors({about("--node", "say which server to run, as in --node 1")});
-    const Result<NodeSet> self = servers_named({text_of(parsed, "node")}, *config);
-    if (!self) return report_errors(self.errors());
-    const Result<Server::Certificates> certificates = certificates_of(*config);
-    if (!certificates) return report_errors(certificates.errors());
-    return run(*config, self->lowest(), *certificates, file_of(parsed, "partition-file"));
+        tools::refuse(parsed.files.front(), "to name a file, write --config FILE");
+    const Config config = tools::or_refuse(load_config(file_of(parsed, "config")));
+    if (!parsed.has("node")) tools::refuse("--node", "say which server to run, as in --node 1");
+    const NodeSet self = tools::or_refuse(servers_named({text_of(parsed, "node")}, config));
+    const Server::Certificates certificates = tools::or_refuse(certificates_of(config));
+    return run(config, self.lowest(), certificates, file_of(parsed, "partition-file"));
 }
 
 }  // namespace whitewater::server

@@ -42,10 +42,10 @@ po::options_description check_options() {
         "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history, and keep stray "
         "spaces in CSV and blank replies");
     add("together", "check all files as one history, for example if each client wrote its own");
-    add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
+    add("field", text_values("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
         "node=server_id,leader=elected or get=0,put=1 (repeatable)");
-    add("ignore", po::value<std::vector<std::string>>()->value_name("NAME"),
+    add("ignore", text_values("NAME"),
         "ignore this field, process, event, or unknown read-only operation, and still give a "
         "verdict (repeatable)");
     add("budget", text_value("TIME"),
@@ -59,22 +59,21 @@ po::options_description check_options() {
     return options;
 }
 
-// Reads the options for checking a history. Stops at the first mistake.
-Result<void> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
+CheckHistoryOptions history_options_given(const Parsed& parsed) {
+    CheckHistoryOptions options;
     options.judging.model = text_of(parsed, "model");
     options.judging.is_exact = parsed.has("exact");
     options.json = parsed.has("json");
     // An empty --init is a value, too, and differs from none.
     if (parsed.has("init")) options.judging.initial = text_of(parsed, "init");
-    if (parsed.has("ignore"))
-        options.judging.ignore = parsed.options["ignore"].as<std::vector<std::string>>();
+    options.judging.ignore = texts_of(parsed, "ignore");
     options.html_file = text_of(parsed, "html");
     if (!options.html_file.empty()) options.judging.timeline_of = analysis::TimelineOf::everything;
     options.order_file = text_of(parsed, "order");
     if (parsed.has("format")) {
         options.format = linearizability::format_named(text_of(parsed, "format"));
         if (!options.format)
-            return about(
+            refuse(
                 "--format",
                 fmt::format("there is no format '{}'; choose jsonl, edn, json, porcupine, etcd, or "
                             "etcd-report",
@@ -83,24 +82,23 @@ Result<void> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
     if (parsed.has("budget")) {
         const auto budget = scenarios::read_duration(text_of(parsed, "budget"));
         if (!budget.value || budget.value->us < 0)
-            return about("--budget", "give a time, such as 10s or 500ms");
+            refuse("--budget", "give a time, such as 10s or 500ms");
         options.judging.budget = std::chrono::milliseconds(budget.value->us / 1'000);
     }
-    return {};
+    return options;
 }
 
 // Returns the pairs of --field, each of which says what a user's file calls one of our fields,
 // operations, or events. A value may have several pairs with commas. An unknown name of ours is an
 // error, because a typo would otherwise be ignored.
-Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
+linearizability::Renamings renamings_given(const Parsed& parsed) {
     // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
         " client op key group value result expected swapped found before after miss start end unit "
         "outcome error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;
-    if (!parsed.has("field")) return renamings;
-    for (const std::string& list : parsed.options["field"].as<std::vector<std::string>>()) {
+    for (const std::string& list : texts_of(parsed, "field")) {
         for (const std::string& pair : split_at_each(list, ',')) {
             const std::string ours = in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.contains(' ' + ours + ' ') ||
@@ -108,24 +106,27 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
                                   importers::server_event_named(ours);
             const bool has_yours = pair.size() > ours.size() + 1;  // some text follows the '='
             if (!is_known || !has_yours)
-                return about("--field",
-                             fmt::format("'{}' should be OURS=YOURS, where OURS is one of{}or an "
-                                         "operation such as put, or an event such as leader",
-                                         pair, fields));
+                refuse("--field",
+                       fmt::format("'{}' should be OURS=YOURS, where OURS is one of{}or an "
+                                   "operation such as put, or an event such as leader",
+                                   pair, fields));
             renamings.emplace_back(ours, pair.substr(ours.size() + 1));
         }
     }
+    for (const auto& [ours, theirs] : renamings)
+        if (linearizability::is_known_operation(ours) &&
+            std::ranges::contains(texts_of(parsed, "ignore"), theirs))
+            refuse("--ignore", fmt::format("'{}' is a {}", theirs, ours));
     return renamings;
 }
 
-// Returns an error if --html or --order is given with several inputs, or names a file that must not
-// be replaced.
-std::optional<Diagnostic> output_error(const Parsed& parsed, const analysis::Inputs& inputs) {
+// Refuses --html or --order with several inputs, or if it names a file that must not be replaced.
+void check_outputs(const Parsed& parsed, const analysis::Inputs& inputs) {
     const std::vector<host::OutputFile> outputs = outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && inputs.recordings.size() + (inputs.logs.files.empty() ? 0 : 1) > 1)
-        return about(outputs.front().option, "give only one history");
+        refuse(outputs.front().option, "give only one history");
     const std::vector<Diagnostic> clashes = host::output_errors(inputs.files, outputs);
-    return clashes.empty() ? std::nullopt : std::optional(clashes.front());
+    if (!clashes.empty()) refuse_any(clashes.front());
 }
 
 bool has_history(const analysis::TraceOrHistory& file) {
@@ -137,28 +138,24 @@ bool has_operations(const analysis::TraceOrHistory& file) {
     return log != nullptr && !log->operations.empty();
 }
 
-// Returns an error if an option for histories is given for something else.
-std::optional<Diagnostic> history_option_error(const analysis::Inputs& inputs,
-                                               const CheckHistoryOptions& options) {
-    if (options.html_file.empty() && options.order_file.empty() && !options.judging.initial)
-        return std::nullopt;
+// Refuses an option for histories that is given for something else.
+void check_history_options(const analysis::Inputs& inputs, const CheckHistoryOptions& options) {
+    if (options.html_file.empty() && options.order_file.empty() && !options.judging.initial) return;
     const bool is_log = inputs.recordings.empty();
-    if (!is_log && has_history(inputs.recordings.front())) return std::nullopt;
+    if (!is_log && has_history(inputs.recordings.front())) return;
     const char* option = "--init";
     if (!options.html_file.empty()) option = "--html";
     if (!options.order_file.empty()) option = "--order";
-    return about(option,
-                 fmt::format("this option is for histories, but '{}' is a {}",
-                             is_log ? inputs.logs.files.front() : inputs.recordings.front().file,
-                             is_log ? "server log" : "trace"));
+    refuse(option, fmt::format("this option is for histories, but '{}' is a {}",
+                               is_log ? inputs.logs.files.front() : inputs.recordings.front().file,
+                               is_log ? "server log" : "trace"));
 }
 
 }  // namespace
 
 // Runs `whitewater check`: reads all files first, and then judges each by what it is: a history, a
 // trace, or the logs of servers. Returns the exit code of the worst verdict.
-int check_command(const std::vector<std::string>& words) {
-    Parsed parsed;
+int check_command(const Words& words) {
     const Help help{
         "usage: whitewater check [OPTION]... FILE...",
         "Checks recorded traces, histories, and server logs without rerunning anything. Traces "
@@ -167,35 +164,25 @@ int check_command(const std::vector<std::string>& words) {
         "FILE may be a plain or gzipped file, a folder, or - for standard input. If any file is "
         "unreadable, nothing is checked. The exit code is that of the worst verdict.\n"
         "tools/docs/histories.md describes the formats and the models.\n"};
-    if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
-    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
-    CheckHistoryOptions options;
-    if (const auto done = read_options(parsed, options); !done) return report_errors(done.errors());
+    Parsed parsed = parse_words(words, check_options(), help);
+    refuse_any(use_traces_of_folders(parsed.files));
+    CheckHistoryOptions options = history_options_given(parsed);
     options.command = "whitewater check";
     for (const std::string& word : words) options.command += " " + shell_word(word);
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
     const scenarios::ExplainMode explain = parsed.has("explain")
                                                ? scenarios::ExplainMode::with_explanation
                                                : scenarios::ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
-    const bool is_together = parsed.has("together");
-    const Result<linearizability::Renamings> renamings = renamings_given(parsed);
-    if (!renamings) return report_errors(renamings.errors());
-    for (const auto& [ours, theirs] : *renamings)
-        if (linearizability::is_known_operation(ours) &&
-            std::ranges::contains(options.judging.ignore, theirs))
-            return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
+    const auto grouping = parsed.has("together") ? analysis::HistoryGrouping::together
+                                                 : analysis::HistoryGrouping::apart;
     analysis::Inputs inputs = analysis::read_inputs(
-        parsed.files, options.format,
-        is_together ? analysis::HistoryGrouping::together : analysis::HistoryGrouping::apart,
-        {options.judging.ignore, *renamings});
-    if (!inputs.errors.empty()) return report_errors(inputs.errors);
-    if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
-    if (const auto problem = history_option_error(inputs, options))
-        return report_errors({*problem});
+        parsed.files, options.format, grouping, {options.judging.ignore, renamings_given(parsed)});
+    refuse_any(inputs.errors);
+    check_outputs(parsed, inputs);
+    check_history_options(inputs, options);
     if (!inputs.skipped.empty())
         print_err(
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",

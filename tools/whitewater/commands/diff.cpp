@@ -26,7 +26,6 @@ int diff_command(const Words& words) {
     add_width_option(descriptions);
     descriptions.add_options()("quiet,q",
                                "print nothing; the exit code says whether the runs differ");
-    Parsed parsed;
     const Help help{"usage: whitewater diff [OPTION]... TRACE_A TRACE_B",
                     "Shows where two runs diverge, for example with and without a fault, or before "
                     "and after a code change. Each run is a trace or a failure folder. The output "
@@ -34,9 +33,8 @@ int diff_command(const Words& words) {
                     "unrelated differences. Events are matched by identity (the same message, "
                     "operation, or log entry), not by event number.\n"
                     "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
-    if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
-    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+    Parsed parsed = parse_words(words, descriptions, help);
+    refuse_any(use_traces_of_folders(parsed.files));
     if (parsed.files.size() != 2) {
         print_err("whitewater: diff needs two traces, not {}\n{}\n", parsed.files.size(),
                   help.usage);
@@ -46,7 +44,7 @@ int diff_command(const Words& words) {
     std::vector<Diagnostic> errors;
     options.most = limit_of(parsed, errors);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
     const Result<sim::Trace> a = host::load_trace(parsed.files[0]);
     const Result<sim::Trace> b = host::load_trace(parsed.files[1]);
     if (!a) report_errors(a.errors());

@@ -110,10 +110,20 @@ void print_topics() {
     print_err_lines(list_of_topics);
 }
 
+std::string hint_for_word(const std::string& word) {
+    // A slash suggests a scenario such as @recipes/NAME, or a path, and not a typo.
+    if (word.contains('/'))
+        return word.starts_with('@')
+                   ? "to read a scenario, use 'whitewater format NAME'"
+                   : "for a failure folder, use 'whitewater replay FOLDER --explain'";
+    const Words similar = similar_words(word);
+    if (similar.empty()) return "'whitewater explain --all' lists all words";
+    return fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
+}
+
 }  // namespace
 
-int explain_command(const std::vector<std::string>& words) {
-    Parsed parsed;
+int explain_command(const Words& words) {
     const Help help{"usage: whitewater explain [WORD | --all]",
                     "Defines a term from Whitewater's output, and says why it matters and what to "
                     "do. WORD can be a term such as seed, a kind of failure such as 'lost write', "
@@ -123,9 +133,9 @@ int explain_command(const std::vector<std::string>& words) {
                     /*needs_file=*/false};
     po::options_description options("options");
     options.add_options()("all", "list all words, one per line");
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Parsed parsed = parse_words(words, options, help);
     if (parsed.has("all")) {
-        if (!parsed.files.empty()) return report_errors({about("--all", "takes no WORD")});
+        if (!parsed.files.empty()) refuse("--all", "takes no WORD");
         print_all_words();
         return 0;
     }
@@ -137,20 +147,11 @@ int explain_command(const std::vector<std::string>& words) {
     // `files` has the arguments that aren't options. Joining them lets `explain lost write` work
     // without quotes.
     const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
-    std::vector<std::string> texts;
+    Words texts;
     for (const GlossaryEntry& entry : entries_for(word)) texts.push_back(paragraphs_of(entry));
-    if (texts.empty()) {
-        const std::vector<std::string> similar = similar_words(word);
-        std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
-        if (similar.empty()) hint = "'whitewater explain --all' lists all words";
-        // A slash suggests a scenario such as @recipes/NAME, or a path, and not a typo.
-        if (word.contains('/'))
-            hint = word.starts_with('@')
-                       ? "to read a scenario, use 'whitewater format NAME'"
-                       : "for a failure folder, use 'whitewater replay FOLDER --explain'";
-        return report_errors(
-            {about("whitewater explain", fmt::format("unknown word '{}'; {}", word, hint))});
-    }
+    if (texts.empty())
+        refuse("whitewater explain",
+               fmt::format("unknown word '{}'; {}", word, hint_for_word(word)));
     // The width is 0 for a pipe or a file.
     const std::size_t columns =
         terminal_width() == 0 ? 80 : std::min<std::size_t>(terminal_width(), 80);

@@ -11,8 +11,6 @@
 
 namespace whitewater::tools {
 
-using scenarios::Scenario;
-
 namespace {
 
 po::options_description explore_options() {
@@ -71,49 +69,35 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, CommandOptions& optio
     return errors;
 }
 
-// Returns the mistakes in the names of the JUnit and Markdown files, which must not replace
-// `inputs` or a scenario.
-std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
+// Refuses a JUnit or Markdown file that would replace `inputs` or a scenario.
+void check_report_files(const Parsed& parsed, Words inputs) {
     const std::vector<host::OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
-    if (outputs.empty()) return {};
-    const Words files = host::paths_of(host::find_scenarios(parsed.files, console()).value());
-    inputs.append_range(files);
-    return host::output_errors(inputs, outputs);
+    if (outputs.empty()) return;
+    inputs.append_range(host::paths_of(host::find_scenarios(parsed.files, console()).value()));
+    refuse_any(host::output_errors(inputs, outputs));
 }
 
-// Reads the scenarios and the Raft to test. Returns the exit code if there is nothing to run.
-std::optional<int> read_scenarios(const Parsed& parsed, CommandOptions& options,
-                                  campaign::Plan& plan) {
-    const Result<std::vector<host::ScenarioFile>> files =
-        host::find_scenarios(parsed.files, console());
-    if (!files) return report_errors(files.errors());
-    Result<std::vector<Scenario>> loaded = host::load_scenarios(
-        *files, campaign::setup_overrides(options.simulation.saved), console());
-    if (!loaded) return report_errors(loaded.errors());
-    if (const auto code = choose_raft(parsed, options, *loaded)) return code;
+// Opens the Raft to test, and adds the scenarios that it can run to the plan.
+void read_scenarios(const Parsed& parsed, CommandOptions& options, campaign::Plan& plan) {
+    const auto files = or_refuse(host::find_scenarios(parsed.files, console()));
+    const Words overrides = campaign::setup_overrides(options.simulation.saved);
+    auto loaded = or_refuse(host::load_scenarios(files, overrides, console()));
+    or_refuse(choose_raft(parsed, options, loaded));
     note_sources(parsed, options);
-    plan = campaign::plan_of(options.simulation, *loaded, plan);
-    if (plan.scenarios.empty() && !plan.left_out.empty()) {
-        if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
-            return report_errors(errors);
-        return report_nothing_applicable(options.simulation, options.digest);
-    }
-    if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
-    return std::nullopt;
+    plan = campaign::plan_of(options.simulation, loaded, plan);
 }
 
-// Returns the mistakes if the requested campaign doesn't fit the one that the folder already holds.
-std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, campaign::Plan& plan) {
+// Completes the plan from a search that is resumed. Refuses a folder that holds another search.
+void fit_to_folder(const Parsed& parsed, campaign::Plan& plan) {
     if (parsed.has("resume")) {
         const campaign::CampaignFolder folder(text_of(parsed, "resume"));
-        if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
+        if (folder.has_plan() || plan.scenarios.empty()) return refuse_any(folder.complete(plan));
     } else if (parsed.has("out") && campaign::CampaignFolder(text_of(parsed, "out")).has_plan()) {
-        return {about(
+        refuse(
             text_of(parsed, "out"),
-            "this folder already has a search; continue it with --resume, or name another folder")};
+            "this folder already has a search; continue it with --resume, or name another folder");
     }
     if (!plan.seeds && !plan.lasting) plan.lasting = seconds(60);
-    return {};
 }
 
 // Turns on --coverage if the resumed search was started with it. Otherwise, its counts would miss
@@ -136,23 +120,20 @@ std::string folder_for(const Parsed& parsed) {
 int search(const campaign::Runs& runs, const Parsed& parsed, const DigestOptions& options) {
     TerminalListener terminal({.verbose = options.verbose});
     campaign::CampaignFolder folder(folder_for(parsed));
-    if (const auto locked = folder.lock(terminal); !locked) return report_errors(locked.errors());
+    or_refuse(folder.lock(terminal));
     if (!folder.is_locked()) return 0;  // the lost output sets the exit code
-    if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
-        return report_errors(errors);
+    check_report_files(parsed, folder.own_files());
     campaign::Explorer explorer(runs, folder, terminal, {.shrinks = !parsed.has("no-shrink")});
-    const Result<campaign::Digest> digest = explorer.run();
-    if (!digest) return report_errors(digest.errors());
-    write_output(folder.report_file(), to_text(*digest, campaign::Length::complete));
-    const int code = explorer.finish(*digest);
-    publish(*digest, options);
+    const campaign::Digest digest = or_refuse(explorer.run());
+    write_output(folder.report_file(), to_text(digest, campaign::Length::complete));
+    const int code = explorer.finish(digest);
+    publish(digest, options);
     return code;
 }
 
 }  // namespace
 
 int explore_command(const Words& words) {
-    Parsed parsed;
     const Help help{
         .usage = "usage: whitewater explore [OPTION]... [FILE|DIR]...",
         .about =
@@ -163,28 +144,30 @@ int explore_command(const Words& words) {
             "project, it builds and tests the project's Raft.\n" +
             std::string(about_names),
         .needs_file = false};
-    if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;
+    Parsed parsed = parse_words(words, explore_options(), help);
 
     resume_coverage(parsed);
     CommandOptions options;
     campaign::Plan plan;
-    if (const auto errors = read_options(parsed, options, plan); !errors.empty())
-        return report_errors(errors);
-    if (const auto code = read_scenarios(parsed, options, plan)) return *code;
-    if (const auto errors = fit_to_folder(parsed, plan); !errors.empty())
-        return report_errors(errors);
+    refuse_any(read_options(parsed, options, plan));
+    read_scenarios(parsed, options, plan);
+    if (plan.scenarios.empty() && !plan.left_out.empty()) {
+        check_report_files(parsed, {});
+        return report_nothing_applicable(options.simulation, options.digest);
+    }
+    if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
+    fit_to_folder(parsed, plan);
     if (plan.seeds && plan.seeds->last - plan.seeds->first < plan.shard.count - 1)
-        return report_errors({about("--shard", "there are more shards than seeds")});
+        refuse("--shard", "there are more shards than seeds");
     options.simulation.saved = plan.options;  // a resumed search brings its own
-    Result<campaign::Runs> runs = campaign::Runs::of(plan, options.simulation);
-    if (!runs) return report_errors(runs.errors());
-    runs->counts_situations = parsed.has("coverage");
+    campaign::Runs runs = or_refuse(campaign::Runs::of(plan, options.simulation));
+    runs.counts_situations = parsed.has("coverage");
     if (parsed.has("print")) {
-        print_lines(print(runs->scenario({plan.at(0).seed, 0})));
+        print_lines(print(runs.scenario({plan.at(0).seed, 0})));
         return 0;
     }
     host::catch_interrupts();
-    return search(*runs, parsed, options.digest);
+    return search(runs, parsed, options.digest);
 }
 
 }  // namespace whitewater::tools

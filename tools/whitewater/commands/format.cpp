@@ -33,18 +33,15 @@ int format_command(const Words& words) {
     po::options_description options("options");
     options.add_options()("in-place,i", "rewrite the files in place instead of printing them")(
         "check", "list the files that are not in canonical form, and exit with 5 if there are any");
-    Parsed parsed;
     const Help help{"usage: whitewater format [OPTION]... FILE...",
                     "Prints scenario files in canonical form. Comments are preserved.\n" +
                         std::string(about_names)};
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Parsed parsed = parse_words(words, options, help);
 
-    const Result<std::vector<host::ScenarioFile>> files =
-        host::find_scenarios(parsed.files, console());
-    if (!files) return report_errors(files.errors());
+    const auto files = or_refuse(host::find_scenarios(parsed.files, console()));
     std::vector<Diagnostic> errors;
     bool all_canonical = true;
-    for (const host::ScenarioFile& file : *files) {
+    for (const host::ScenarioFile& file : files) {
         const Result<std::string> text = host::read_scenario_text(file);
         const Result<std::string> result = text ? formatted(*text, file.name) : text;
         if (!result) {
@@ -61,9 +58,8 @@ int format_command(const Words& words) {
             write_output(file.path, *result);
         }
     }
-    if (!errors.empty()) return report_errors(errors);
-    const bool is_check = parsed.has("check");
-    return is_check && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
+    refuse_any(errors);
+    return parsed.has("check") && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
 }
 
 }  // namespace whitewater::tools

@@ -19,16 +19,14 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Returns an error if anything has this path, even a link to nowhere, or if a file has the name of
-// one of its folders.
-std::optional<Diagnostic> path_conflict(const fs::path& file) {
+// Refuses if anything has this path, even a link to nowhere, or if a file has the name of one of
+// its folders.
+void refuse_if_taken(const fs::path& file) {
     std::error_code none;
     for (fs::path path = file; !path.empty(); path = path.parent_path())
         if (fs::exists(fs::symlink_status(path, none)) &&
             (path == file || !fs::is_directory(path, none)))
-            return about(path,
-                         "it already exists, so nothing was written; to start over, move it away");
-    return std::nullopt;
+            refuse(path, "it already exists, so nothing was written; to start over, move it away");
 }
 
 // Returns true if an earlier `init`, which may have been interrupted, has written this very file.
@@ -37,18 +35,13 @@ bool is_written(const std::string& name, const std::string& text) {
     return fs::is_regular_file(name, none) && init::source_text(name) == text;
 }
 
-// Returns the first path that is taken by anything other than what the project would put there.
-std::optional<Diagnostic> first_conflict(const init::NewProject& project) {
-    for (const auto& [name, text] : project.files) {
-        // plan_for_options() has checked whitewater.toml.
-        if (name == scenarios::project_file || is_written(name, text)) continue;
-        if (auto obstacle = path_conflict(name)) return obstacle;
-    }
-    for (const auto& [name, folder] : project.links) {
-        if (std::error_code none; fs::read_symlink(name, none) == folder) continue;
-        if (auto obstacle = path_conflict(name)) return obstacle;
-    }
-    return std::nullopt;
+// Refuses a path that is taken by anything other than what the project would put there.
+// plan_for_options() has checked whitewater.toml.
+void refuse_conflicts(const init::NewProject& project) {
+    for (const auto& [name, text] : project.files)
+        if (name != scenarios::project_file && !is_written(name, text)) refuse_if_taken(name);
+    for (const auto& [name, folder] : project.links)
+        if (std::error_code none; fs::read_symlink(name, none) != folder) refuse_if_taken(name);
 }
 
 void make_executable(const fs::path& file) {
@@ -60,7 +53,7 @@ void make_executable(const fs::path& file) {
 
 // Writes all missing files or, on a full disk, none.
 bool write_new_files(const init::NewProject& project) {
-    std::vector<std::string> written;
+    Words written;
     std::error_code error;
     for (const auto& [name, text] : project.files) {
         if (!is_written(name, text)) {
@@ -81,30 +74,27 @@ bool write_new_files(const init::NewProject& project) {
     return true;
 }
 
-Result<init::SkeletonKind> skeleton_kind(const Parsed& parsed) {
+init::SkeletonKind skeleton_kind(const Parsed& parsed) {
     if (!parsed.has("kind")) return init::SkeletonKind::usual;
     const std::string name = text_of(parsed, "kind");
     if (name == "steps") return init::SkeletonKind::steps;
     if (name == "server") return init::SkeletonKind::server;
     if (name == "service") return init::SkeletonKind::service;
-    return about("--kind", name + " is none of steps, server, and service");
+    refuse("--kind", name + " is none of steps, server, and service");
 }
 
 Result<init::NewProject> plan_for_options(const Parsed& parsed) {
     if (parsed.has("own-adapter")) {
-        if (parsed.has("language"))
-            return about("--own-adapter", "cannot be combined with --language");
-        if (parsed.has("kind")) return about("--own-adapter", "cannot be combined with --kind");
+        if (parsed.has("language")) refuse("--own-adapter", "cannot be combined with --language");
+        if (parsed.has("kind")) refuse("--own-adapter", "cannot be combined with --kind");
         return init::plan_own_adapter();
     }
-    const Result<init::SkeletonKind> kind = skeleton_kind(parsed);
-    if (!kind) return kind.errors();
-    Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"), *kind);
-    if (*kind == init::SkeletonKind::service) return project;  // it has no whitewater.toml
+    const init::SkeletonKind kind = skeleton_kind(parsed);
+    Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"), kind);
+    if (kind == init::SkeletonKind::service) return project;  // it has no whitewater.toml
     // The last file is whitewater.toml.
-    if (project && is_written(scenarios::project_file, project->files.back().second))
-        return project;
-    if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
+    if (!project || !is_written(scenarios::project_file, project->files.back().second))
+        refuse_if_taken(scenarios::project_file);
     return project;
 }
 
@@ -134,18 +124,16 @@ void print_next_steps(const init::NewProject& project) {
 
 }  // namespace
 
-int init_command(const std::vector<std::string>& words) {
+int init_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()(
-        "language", text_value("NAME"),
+    auto add = options.add_options();
+    add("language", text_value("NAME"),
         "write the adapter skeleton in this language, such as go, rust, jvm, c, c++, or python");
-    options.add_options()("kind", text_value("KIND"),
-                          "choose the Go skeleton: steps for a sans-I/O Raft without goroutines, "
-                          "server for an end-to-end test, or service for a test of an FSM of "
-                          "hashicorp/raft");
-    options.add_options()(
-        "own-adapter", "copy the bundled adapter to whitewater/adapter, so that you can modify it");
-    Parsed parsed;
+    add("kind", text_value("KIND"),
+        "choose the Go skeleton: steps for a sans-I/O Raft without goroutines, "
+        "server for an end-to-end test, or service for a test of an FSM of "
+        "hashicorp/raft");
+    add("own-adapter", "copy the bundled adapter to whitewater/adapter, so that you can modify it");
     const Help help{
         .usage = "usage: whitewater init [OPTION]...",
         .about =
@@ -154,24 +142,22 @@ int init_command(const std::vector<std::string>& words) {
             "overwritten, but --own-adapter updates 'raft' in whitewater.toml. If it was "
             "interrupted, run it again to add the missing files.\n",
         .needs_file = false};
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Parsed parsed = parse_words(words, options, help);
     if (!parsed.files.empty())
-        return report_errors({about(parsed.files.front(),
-                                    "init takes no arguments; run it in your project's folder")});
+        refuse(parsed.files.front(), "init takes no arguments; run it in your project's folder");
 
-    const Result<init::NewProject> project = plan_for_options(parsed);
-    if (!project) return report_errors(project.errors());
+    const init::NewProject project = or_refuse(plan_for_options(parsed));
     // Check all paths before writing any, so that a conflict leaves the project as it was.
-    if (const auto obstacle = first_conflict(*project)) return report_errors({*obstacle});
-    if (!write_new_files(*project)) return 0;  // the lost output sets the exit code
+    refuse_conflicts(project);
+    if (!write_new_files(project)) return 0;  // the lost output sets the exit code
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
-    for (const auto& [name, folder] : project->links)
+    for (const auto& [name, folder] : project.links)
         fs::create_directory_symlink(folder, name, left_to_build);
-    if (project->builds_at_once && !try_build())
-        print_failed_build(*project);
+    if (project.builds_at_once && !try_build())
+        print_failed_build(project);
     else
-        print_next_steps(*project);
-    print_out("\nThe guide is {}\n", (host::installed_folder("docs") / project->guide).string());
+        print_next_steps(project);
+    print_out("\nThe guide is {}\n", (host::installed_folder("docs") / project.guide).string());
     return 0;  // even after a failed build, whose fix may be an edit of whitewater.toml
 }
 

@@ -16,22 +16,21 @@ namespace whitewater::tools {
 
 namespace {
 
-// Returns the first mistake in the options, or nullopt. --name becomes the name of a folder in the
-// project, so it may have only plain characters.
-std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
+// Refuses the first wrong option. --name becomes the name of a folder in the project, so it may
+// have only plain characters.
+void check_keep_options(const Parsed& parsed) {
     for (const std::string option : {"known", "link", "name"})
         if (parsed.options.contains(option) && text_of(parsed, option.c_str()).empty())
-            return about("--" + option, "its value is empty");
+            refuse("--" + option, "its value is empty");
     if (parsed.has("link") && !parsed.has("known"))
-        return about("--link", "belongs to a known failure; add --known REASON");
+        refuse("--link", "belongs to a known failure; add --known REASON");
     const std::string name = text_of(parsed, "name");
     const auto is_plain = [](unsigned char c) {
         return std::isalnum(c) != 0 || c == '-' || c == '_';
     };
     constexpr std::size_t longest_name = 100;
     if (name.size() > longest_name || !std::ranges::all_of(name, is_plain))
-        return about("--name", "use at most 100 letters, digits, '-', and '_'");
-    return std::nullopt;
+        refuse("--name", "use at most 100 letters, digits, '-', and '_'");
 }
 
 // Keeps each named failure. Each may add to whitewater.toml, so the project is read again for the
@@ -52,7 +51,7 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
 
 // Runs `whitewater keep`, and returns the exit code. It reads all named failures before it copies
 // any, so that a wrong name changes nothing.
-int keep_command(const std::vector<std::string>& words) {
+int keep_command(const Words& words) {
     po::options_description options("options");
     auto add = options.add_options();
     add("known", text_value("REASON"),
@@ -68,22 +67,18 @@ int keep_command(const std::vector<std::string>& words) {
                     "'whitewater test' replays that failure first. With --known, it first shrinks "
                     "the failure for up to 30 seconds, to learn which features the bug needs, and "
                     "writes those to bug.txt in the new folder.\n"};
-    Parsed parsed;
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
+    Parsed parsed = parse_words(words, options, help);
+    check_keep_options(parsed);
     for (std::string& folder : parsed.files) {
         // Also accept the path of a failure's report, because that is what `test` prints.
         const std::filesystem::path path = folder;
         if (path.filename() == scenarios::failure_files::report)
             folder = path.has_parent_path() ? path.parent_path() : ".";
-        if (const auto example = scenarios::read_example(folder); !example)
-            return report_errors(example.errors());
+        or_refuse(scenarios::read_example(folder));
     }
-    const Result<scenarios::Project> project = campaign::project_here();
-    if (!project) return report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
-    const campaign::ProjectLock lock(*project, console());
+    const campaign::ProjectLock lock(or_refuse(campaign::project_here()), console());
     const std::vector<Diagnostic> errors = keep_each(parsed);
     if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     return errors.empty() ? 0 : report_errors(errors);

@@ -30,8 +30,7 @@ report of each failure. With --from, it looks for the project from that folder, 
 
 // Prints the report of each cause that the search has found, without its Mermaid diagram.
 void print_reports(const std::string& results) {
-    const Result<std::vector<std::string>> folders = host::entries_of(results + "/failures");
-    for (const std::string& path : folders ? *folders : std::vector<std::string>()) {
+    for (const std::string& path : host::entries_of(results + "/failures").value_or(Words())) {
         const scenarios::FailureFolder folder(path);
         if (!folder.has(scenarios::cause_file)) continue;
         std::string report = folder.text_of(scenarios::failure_files::report);
@@ -45,7 +44,7 @@ void print_reports(const std::string& results) {
 // Runs the search that a kit's unit test asks for: `test` inside a project, and otherwise
 // `explore`. `words` are the options, and after "--" the scenarios. After a failure, it prints the
 // reports, because a test runner shows only the output. Returns the exit code.
-int search_for_kit(std::vector<std::string> words) {
+int search_for_kit(Words words) {
     const auto end_of_options = std::ranges::find(words, "--");
     const bool has_files = words.end() - end_of_options > 1;
     // The kits write each value as --name=value. For a flag such as --swarm, only the key matters.
@@ -76,22 +75,19 @@ int search_for_kit(std::vector<std::string> words) {
     if (!project && !has_files && !options.contains("swarm"))
         words.insert(words.begin(), "--swarm");
     if (!project) words.insert(words.begin(), "--no-project");
-    const int code = project ? test_command(words) : explore_command(words);
+    const int code = call_command(project ? test_command : explore_command, words);
     if (code != 0) print_reports(options["out"]);
     return code;
 }
 
 // Builds the project's adapter for a test in C++, and says how to open it from any directory.
 int print_adapter(const std::filesystem::path& file) {
-    if (const auto project = scenarios::read_project(file); !project)
-        return report_errors(project.errors());
+    or_refuse(scenarios::read_project(file));
     const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
     current_path(folder);
     CommandOptions options;
-    const auto opened = open_raft_of(scenarios::read_project(file.filename()).value(), {}, options);
-    if (!opened) return report_errors(opened.errors());
-    if (options.simulation.guest == nullptr)
-        return report_errors({about(file, "it names no Raft")});
+    or_refuse(open_raft_of(scenarios::read_project(file.filename()).value(), {}, options));
+    if (options.simulation.guest == nullptr) refuse(file, "it names no Raft");
     const rafts::Guest& guest = *options.simulation.guest;
     scenarios::Json adapter;
     if (!guest.is_program())
@@ -107,18 +103,16 @@ int print_adapter(const std::filesystem::path& file) {
 
 }  // namespace
 
-int kit_command(const std::vector<std::string>& words) {
+int kit_command(const Words& words) {
     if (!words.empty() && words[0] == "search")
         return search_for_kit({words.begin() + 1, words.end()});
     if (words.size() == 2 && words[0] == "adapter") return print_adapter(words[1]);
     if (words.size() == 2 && words[0] == "field") {
-        const Result<std::vector<std::string>> texts = rafts::field_of_manifest(words[1]);
-        if (!texts) return report_errors(texts.errors());
-        for (const std::string& text : *texts) print_lines(text + "\n");
+        for (const std::string& text : or_refuse(rafts::field_of_manifest(words[1])))
+            print_lines(text + "\n");
         return 0;
     }
-    const bool wants_help =
-        words == std::vector<std::string>{"--help"} || words == std::vector<std::string>{"-h"};
+    const bool wants_help = words == Words{"--help"} || words == Words{"-h"};
     (wants_help ? print_lines : print_err_lines)(usage_of_kit);
     return wants_help ? 0 : exit_code(scenarios::Verdict::usage);
 }

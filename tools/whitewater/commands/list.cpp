@@ -26,13 +26,9 @@ std::string first_sentence(const scenarios::Scenario& scenario) {
 }
 
 int list_rafts(const Parsed& parsed) {
-    if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
-    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
-    if (!names) return report_errors(names.errors());
-    for (const std::string& name : *names) {
-        const Result<rafts::LibraryManifest> found = rafts::manifest_of(name);
-        if (!found) return report_errors(found.errors());
-        const rafts::LibraryManifest& manifest = *found;
+    if (!parsed.files.empty()) refuse("--rafts", "takes no FILE");
+    for (const std::string& name : or_refuse(rafts::shipped_libraries())) {
+        const rafts::LibraryManifest manifest = or_refuse(rafts::manifest_of(name));
         print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
                   manifest.folder.string(), rafts::tried_versions(manifest));
     }
@@ -41,8 +37,7 @@ int list_rafts(const Parsed& parsed) {
 
 }  // namespace
 
-int list_command(const std::vector<std::string>& words) {
-    Parsed parsed;
+int list_command(const Words& words) {
     const Help help{"usage: whitewater list [--rafts | FILE...]",
                     "Lists scenarios, one per line. The default is @all. Use @recipes for short "
                     "examples to copy, or @upstream for bugs found in Raft libraries.\n" +
@@ -51,22 +46,18 @@ int list_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
         "rafts", "list the bundled adapters for --raft, with their libraries and versions");
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    Parsed parsed = parse_words(words, options, help);
     if (parsed.has("rafts")) return list_rafts(parsed);
     const bool lists_all = parsed.files.empty();
     if (lists_all) parsed.files = {"@all"};
 
-    const Result<std::vector<host::ScenarioFile>> files =
-        host::find_scenarios(parsed.files, console());
-    if (!files) return report_errors(files.errors());
     std::vector<Diagnostic> errors;
-    for (const host::ScenarioFile& file : *files) {
-        const Result<scenarios::Scenario> scenario = host::load_scenario(file);
-        if (!scenario) {
+    for (const host::ScenarioFile& file :
+         or_refuse(host::find_scenarios(parsed.files, console()))) {
+        if (const Result<scenarios::Scenario> scenario = host::load_scenario(file))
+            print_out("{:<42}  {}\n", file.name, first_sentence(*scenario));
+        else
             errors.append_range(scenario.errors());
-            continue;
-        }
-        print_out("{:<42}  {}\n", file.name, first_sentence(*scenario));
     }
     // A script may run every name that it reads here, so only people are told of the others.
     if (lists_all && terminal_width() != 0)

@@ -24,7 +24,7 @@ namespace {
 constexpr int max_shard_depth = 4;
 
 struct FoundShards {
-    std::vector<std::string> folders;
+    Words folders;
     std::vector<Diagnostic> skipped;
 };
 
@@ -41,7 +41,7 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     if (!std::filesystem::is_directory(path, unknown))
         return skip(unknown ? unknown.message() : "it is not a folder");
     if (host::is_system_junk(path)) return skip("the system made it");
-    const Result<std::vector<std::string>> entries = host::entries_of(path);
+    const Result<Words> entries = host::entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
     if (depth == max_shard_depth) return;
     // Collect these apart, so that a folder without any shard is reported once, and not file by
@@ -55,7 +55,7 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
 
 // Returns the folders of the shards at or below these paths, and prints what it has skipped. If
 // there is no shard at all, the skipped paths become errors.
-Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths) {
+Result<Words> shards_in(const Words& paths) {
     FoundShards found;
     for (const std::string& path : paths) {
         std::error_code ignored;
@@ -95,23 +95,22 @@ bool is_out_of_date(const campaign::Plan& plan) {
 
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
-int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
-    const Result<campaign::Plan> first = campaign::CampaignFolder(folders.front()).read_plan();
-    if (!first) return report_errors(first.errors());
-    if (is_out_of_date(*first))
-        return report_errors({about(folders.front(),
-                                    "this search tested other sources than the project has; repeat "
-                                    "it, or merge outside the project")});
+int merge_shards(const Words& folders, const Parsed& parsed) {
+    const campaign::Plan first = or_refuse(campaign::CampaignFolder(folders.front()).read_plan());
+    if (is_out_of_date(first))
+        refuse(folders.front(),
+               "this search tested other sources than the project has; repeat "
+               "it, or merge outside the project");
     // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
-    const campaign::SearchSource source(*first, current_shard, nullptr);
+    const campaign::SearchSource source(first, current_shard, nullptr);
     TerminalListener terminal;
-    campaign::Pipeline pipeline(*first, source, terminal,
+    campaign::Pipeline pipeline(first, source, terminal,
                                 {.saving = {.has_fixed_folder_names = true},
                                  .page = campaign::PageFile(page_of_merge(parsed).name)});
     campaign::Summary& summary = pipeline.summary();
-    summary.expect_bugs(campaign::bugs_of_unchanged_release(*first));
+    summary.expect_bugs(campaign::bugs_of_unchanged_release(first));
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     campaign::SituationGrowth situations;
     const auto count_run = [&](campaign::RunRecord record) {
@@ -120,23 +119,19 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     };
     for (const std::string& path : folders) {
         campaign::CampaignFolder folder(path);
-        const Result<campaign::Plan> read = folder.read_plan();
-        if (!read) return report_errors(read.errors());
-        const campaign::Plan& plan = *read;
-        if (const std::string other = campaign::difference(*first, plan); !other.empty())
-            return report_errors({about(path, "unlike the first one, this search has " + other)});
+        const campaign::Plan plan = or_refuse(folder.read_plan());
+        if (const std::string other = campaign::difference(first, plan); !other.empty())
+            refuse(path, "unlike the first one, this search has " + other);
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
-            return report_errors({about(path, "this is the same shard as " + same->second)});
-        if (const auto errors = folder.add_times_to(summary.times()); !errors.empty())
-            return report_errors(errors);
+            refuse(path, "this is the same shard as " + same->second);
+        refuse_any(folder.add_times_to(summary.times()));
         current_shard = path;
-        const Result<campaign::ShardProgress> progress = folder.read_results(plan, count_run);
-        if (!progress) return report_errors(progress.errors());
-        if (!progress->is_complete(plan))
+        const campaign::ShardProgress progress = or_refuse(folder.read_results(plan, count_run));
+        if (!progress.is_complete(plan))
             summary.note_early_end(Verdict::undecided,
                                    "the shard in " + path + " is unfinished; resume it");
     }
-    const std::uint64_t count = first->shard.count;
+    const std::uint64_t count = first.shard.count;
     std::vector<std::uint64_t> missing;
     for (std::uint64_t number = 1; number <= count; ++number)
         if (!shards.contains(number)) missing.push_back(number);
@@ -155,28 +150,23 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
 
 // Runs `whitewater merge`, and returns the exit code. It refuses an output file that would replace
 // a file of a shard.
-int merge_command(const std::vector<std::string>& words) {
+int merge_command(const Words& words) {
     po::options_description options("options");
     options.add_options()(
         "html", text_value("FILE"),
         "write the HTML report to this file (default: whitewater-out/index.html)");
     add_digest_options(options);
-    Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
                     "Combines the results of 'whitewater explore --shard' into one report. Each "
                     "DIR is a shard's folder, or contains such folders up to four levels deep. The "
                     "search fails if a shard is missing or unfinished.\n"};
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    const Parsed parsed = parse_words(words, options, help);
     std::vector<host::OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
     outputs.push_back(page_of_merge(parsed));
-    const Result<std::vector<std::string>> shards = shards_in(parsed.files);
-    if (!shards) return report_errors(shards.errors());
-    for (const std::string& path : *shards)
-        if (const auto errors =
-                host::output_errors(campaign::CampaignFolder(path).own_files(), outputs);
-            !errors.empty())
-            return report_errors(errors);
-    return merge_shards(*shards, parsed);
+    const Words shards = or_refuse(shards_in(parsed.files));
+    for (const std::string& path : shards)
+        refuse_any(host::output_errors(campaign::CampaignFolder(path).own_files(), outputs));
+    return merge_shards(shards, parsed);
 }
 
 }  // namespace whitewater::tools

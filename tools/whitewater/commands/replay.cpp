@@ -45,46 +45,43 @@ po::options_description replay_options() {
 
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
-Result<FailureFile> random_run(const Parsed& parsed, campaign::Seeds seed,
-                               CommandOptions& options) {
-    if (const auto opened = open_chosen_raft(parsed, options); !opened) return opened.errors();
-    if (const auto added = add_old_version(options); !added) return added.errors();
+FailureFile random_run(const Parsed& parsed, campaign::Seeds seed, CommandOptions& options) {
+    or_refuse(open_chosen_raft(parsed, options));
+    or_refuse(add_old_version(options));
     for (const std::string& setting : options.simulation.saved.settings)
         if (setting.starts_with("mutation") && !options.simulation.raft().has_planted_bugs())
-            return about("--set", "bugs can be planted only in Whitewater's own Raft");
+            refuse("--set", "bugs can be planted only in Whitewater's own Raft");
     campaign::Plan plan;
     plan.is_swarm = true;
     plan.scenarios = {{campaign::random_scenario_name, ""}};
-    const Result<campaign::Runs> runs = campaign::Runs::of(plan, options.simulation);
-    if (!runs) return runs.errors();
-    return FailureFile{runs->scenario({seed.first, 0}), seed, {}, {}};
+    const campaign::Runs runs = or_refuse(campaign::Runs::of(plan, options.simulation));
+    return FailureFile{runs.scenario({seed.first, 0}), seed, {}, {}};
 }
 
 // Returns the run that the command line names.
-Result<FailureFile> named_run(const Parsed& parsed, std::optional<campaign::Seeds> seed,
-                              CommandOptions& options) {
+FailureFile named_run(const Parsed& parsed, std::optional<campaign::Seeds> seed,
+                      CommandOptions& options) {
     if (parsed.files.empty()) return random_run(parsed, seed.value(), options);
-    Result<FailureFile> found = read_failure(
-        parsed.files.front(), campaign::setup_overrides(options.simulation.saved), seed);
-    if (found && seed) found->scenario.setup.seed = seed->first;
+    const Words overrides = campaign::setup_overrides(options.simulation.saved);
+    FailureFile found = or_refuse(read_failure(parsed.files.front(), overrides, seed));
+    if (seed) found.scenario.setup.seed = seed->first;
     return found;
 }
 
-// Returns the mistakes in what the command line names, and in its output files.
-std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<campaign::Seeds> seed) {
-    if (parsed.files.size() > 1) return {about("FAILURE", "replay one failure at a time")};
+// Refuses a mistake in what the command line names, or in its output files.
+void check_replay_files(const Parsed& parsed, std::optional<campaign::Seeds> seed) {
+    if (parsed.files.size() > 1) refuse("FAILURE", "replay one failure at a time");
     const bool is_number = !parsed.files.empty() && scenarios::read_count(parsed.files[0]).value &&
                            !std::filesystem::exists(parsed.files[0]);
     if ((parsed.files.empty() || is_number) && !seed)
-        return {about("whitewater replay", "name a failure folder or a trace, or add --seed N")};
+        refuse("whitewater replay", "name a failure folder or a trace, or add --seed N");
     if (seed && seed->first != seed->last)
-        return {about("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'")};
+        refuse("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'");
     const scenarios::FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
     if (seed && !parsed.files.empty() && folder.is_complete())
-        return {about("--seed", "a failure folder has its own seed; name a scenario in it")};
-    return host::output_errors(
-        parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
-        outputs_given(parsed, {"html", "trace"}));
+        refuse("--seed", "a failure folder has its own seed; name a scenario in it");
+    refuse_any(host::output_errors(parsed.files.empty() ? Words() : folder.originals(),
+                                   outputs_given(parsed, {"html", "trace"})));
 }
 
 // One run that passes doesn't show that the failure of a folder is gone.
@@ -110,27 +107,20 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
         errors.push_back(about("--debug", "cannot be combined with --explain, --html, or --trace"));
     const bool has_base = parsed.has("base") && text_of(parsed, "base") != campaign::no_base;
     if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
-    if (!errors.empty()) return report_errors(errors);
-    const Result<FailureFile> found = named_run(parsed, seed, options);
-    if (!found) return report_errors(found.errors());
+    refuse_any(errors);
+    const FailureFile found = named_run(parsed, seed, options);
     const Words overrides = campaign::setup_overrides(options.simulation.saved);
-    const Result<FailureFile> shrunk =
-        parsed.has("original") ? found : shrunk_form(*found, overrides);
-    if (!shrunk) return report_errors(shrunk.errors());
-    if (has_base && found->folder.empty())
-        return report_errors({about("--base", "needs a failure folder")});
-    if (const auto error = campaign::error_for_property(found->saved, found->folder);
-        error && has_base)
-        return report_errors({*error});
+    const FailureFile shrunk =
+        parsed.has("original") ? found : or_refuse(shrunk_form(found, overrides));
+    if (has_base && found.folder.empty()) refuse("--base", "needs a failure folder");
+    if (has_base) refuse_any(campaign::error_for_property(found.saved, found.folder));
     // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
-    std::vector forms{(debugs ? shrunk : found).value().scenario};
-    if (!debugs && !parsed.has("original") && !found->folder.empty())
-        errors = add_other_scenarios(scenarios::FailureFolder(found->folder), overrides, forms);
-    if (!errors.empty()) return report_errors(errors);
-    if (const auto adopted = adopt_options(parsed, *found, options); !adopted)
-        return report_errors(adopted.errors());
-    if (const auto code = choose_raft(parsed, options, forms)) return *code;
+    std::vector forms{(debugs ? shrunk : found).scenario};
+    if (!debugs && !parsed.has("original") && !found.folder.empty())
+        refuse_any(add_other_scenarios(scenarios::FailureFolder(found.folder), overrides, forms));
+    or_refuse(adopt_options(parsed, found, options));
+    or_refuse(choose_raft(parsed, options, forms));
     // choose_raft() has removed the scenarios that this Raft can't run.
     if (forms.empty()) return report_nothing_applicable(options.simulation, options.digest);
     options.simulation.persistent_workers.reset();  // each run of a replay gets a fresh program
@@ -140,16 +130,16 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
                                 .trace_file = text_of(parsed, "trace"),
                                 .html_file = text_of(parsed, "html"),
                                 .explain = parsed.has("explain")};
-    if (debugs) return debug_saved_run(*found, run, event);
+    if (debugs) return debug_saved_run(found, run, event);
     host::catch_interrupts();
     if (has_base)
-        errors = print_verdict_on_base(text_of(parsed, "base"), *found, forms.front(),
+        errors = print_verdict_on_base(text_of(parsed, "base"), found, forms.front(),
                                        options.simulation);
     if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
     // For another Raft, replay() compares the two. With --base, the user has chosen the comparison.
-    const bool is_other = !has_base && is_other_raft(*found, parsed, options);
-    return replay(*found, *shrunk, run, is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
+    const bool is_other = !has_base && is_other_raft(found, parsed, options);
+    return replay(found, shrunk, run, is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
 }
 
 }  // namespace
@@ -159,13 +149,12 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
 int replay_as_parsed(Parsed parsed) {
     std::vector<Diagnostic> errors;
     const std::optional<campaign::Seeds> seed = seeds_given(parsed, errors);
-    if (errors.empty()) errors = errors_in_files(parsed, seed);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
+    check_replay_files(parsed, seed);
     if (seed) prefer_project(parsed);
     if (parsed.has("base")) rafts::Guest::keep_versions_apart();
     CommandOptions options;
-    errors = read_options_and_project(parsed, options);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(read_options_and_project(parsed, options));
     // Say which Raft ran. Outside the project's folder, the seed runs with our own Raft, and a pass
     // would suggest that the user's bug is fixed.
     if (seed && !names_raft(parsed)) options.digest.ending = "; tested Whitewater's own Raft";
@@ -174,8 +163,7 @@ int replay_as_parsed(Parsed parsed) {
 }
 
 // Runs `whitewater replay`, and returns the exit code. With --seed, it needs no file.
-int replay_command(const std::vector<std::string>& words) {
-    Parsed parsed;
+int replay_command(const Words& words) {
     const Help help{
         .usage =
             "usage: whitewater replay [OPTION]... FAILURE\n"
@@ -190,8 +178,7 @@ int replay_command(const std::vector<std::string>& words) {
             "Inside a project, it builds and tests the project's Raft. Elsewhere, it tests the "
             "folder's Raft if that is bundled; name any other with --raft or --raft-command.\n",
         .needs_file = false};
-    if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
-    return replay_as_parsed(parsed);
+    return replay_as_parsed(parse_words(words, replay_options(), help));
 }
 
 }  // namespace whitewater::tools

@@ -37,23 +37,20 @@ po::options_description run_options() {
 
 // Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
 // Raft.
-Result<void> use_failure_folder(Parsed& parsed, CommandOptions& options,
-                                std::optional<campaign::Seeds>& seeds) {
-    const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
-    const Result<FailureFile> shrunk = found ? shrunk_form(*found, {}) : found;
-    if (!shrunk) return shrunk.errors();
-    if (const auto error = campaign::error_for_property(found->saved, found->folder)) return *error;
-    if (auto adopted = adopt_options(parsed, *shrunk, options); !adopted) return adopted;
-    const scenarios::Scenario& scenario = shrunk->scenario;
+void use_failure_folder(Parsed& parsed, CommandOptions& options,
+                        std::optional<campaign::Seeds>& seeds) {
+    const FailureFile found = or_refuse(read_failure(parsed.files.front(), {}, std::nullopt));
+    const FailureFile shrunk = or_refuse(shrunk_form(found, {}));
+    refuse_any(campaign::error_for_property(found.saved, found.folder));
+    or_refuse(adopt_options(parsed, shrunk, options));
+    const scenarios::Scenario& scenario = shrunk.scenario;
     parsed.files = {scenario.source.file};
     if (!seeds) seeds = campaign::Seeds{scenario.setup.seed, scenario.setup.seed};
-    return {};
 }
 
 }  // namespace
 
 int run_command(const Words& words) {
-    Parsed parsed;
     const Help help{
         "usage: whitewater run [OPTION]... FILE...",
         "Runs scenarios in the simulator and checks safety, liveness, and "
@@ -61,36 +58,31 @@ int run_command(const Words& words) {
         "Whitewater's own, unless you pass --raft or --raft-command. The exit code is that of the "
         "worst verdict.\n" +
             std::string(about_names)};
-    if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
+    Parsed parsed = parse_words(words, run_options(), help);
 
     CommandOptions options;
     std::vector<Diagnostic> mistakes = read_options_and_project(parsed, options);
     std::optional<campaign::Seeds> seeds = seeds_given(parsed, mistakes);
     if (parsed.has("out") && text_of(parsed, "out").empty())
         mistakes.push_back(about("--out", "the name of the folder is empty"));
-    if (!mistakes.empty()) return report_errors(mistakes);
+    refuse_any(mistakes);
     options.simulation.twice = parsed.has("twice");
     const scenarios::FailureFolder folder(parsed.files.front());
     if (parsed.files.size() == 1 && folder.is_complete())
-        if (const auto used = use_failure_folder(parsed, options, seeds); !used)
-            return report_errors(used.errors());
+        use_failure_folder(parsed, options, seeds);
     if (const std::string lacking = folder.lack(); !lacking.empty())
         print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
-    const Result<std::vector<host::ScenarioFile>> files =
-        host::find_scenarios(parsed.files, console());
-    if (!files) return report_errors(files.errors());
+    const auto files = or_refuse(host::find_scenarios(parsed.files, console()));
     const auto outputs = outputs_given(parsed, {"trace", "html", "junit", "markdown"});
-    if (const auto errors = host::output_errors(host::paths_of(*files), outputs); !errors.empty())
-        return report_errors(errors);
-    Result<std::vector<scenarios::Scenario>> loaded = host::load_scenarios(
-        *files, campaign::setup_overrides(options.simulation.saved), console());
-    if (!loaded) return report_errors(loaded.errors());
+    refuse_any(host::output_errors(host::paths_of(files), outputs));
+    const Words overrides = campaign::setup_overrides(options.simulation.saved);
+    auto loaded = or_refuse(host::load_scenarios(files, overrides, console()));
 
-    if (const auto code = choose_raft(parsed, options, *loaded)) return *code;
+    or_refuse(choose_raft(parsed, options, loaded));
     host::catch_interrupts();
     return run_scenarios({.simulation = options.simulation,
                           .digest = options.digest,
-                          .scenarios = std::move(*loaded),
+                          .scenarios = std::move(loaded),
                           .seeds = seeds,
                           .trace_file = text_of(parsed, "trace"),
                           .html_file = text_of(parsed, "html"),

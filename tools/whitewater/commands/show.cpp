@@ -44,7 +44,6 @@ std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& opt
 }  // namespace
 
 int show_command(const Words& words) {
-    Parsed parsed;
     const Help help{
         "usage: whitewater show [OPTION]... TRACE|FOLDER...",
         "Prints a run, one event per line: time, event number, one column per node, and what "
@@ -55,23 +54,21 @@ int show_command(const Words& words) {
         "--why summarizes an event's causes in at most ten lines, including the faults that "
         "dropped or delayed messages. With --all or another filter, it prints the full causal "
         "chain and what each event changed.\n"};
-    if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
-    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+    Parsed parsed = parse_words(words, show_options(), help);
+    refuse_any(use_traces_of_folders(parsed.files));
     ShowOptions options;
     // --to is an older name of --until.
     if (const auto to = parsed.options.find("to"); to != parsed.options.end())
         parsed.options.insert({"until", to->second});
     std::vector<Diagnostic> errors = read_filter_options(parsed.options, options);
     options.width = count_of(parsed, "width", errors).value_or(0);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
     if (options.width == 0) options.wrap = terminal_width();
     options.has_colors = has_colors(1);
     int code = 0;
-    for (const std::string& file : parsed.files) {
-        const std::vector<Diagnostic> problems = show_one(file, options);
-        if (!problems.empty()) code = report_errors(problems);
-    }
+    for (const std::string& file : parsed.files)
+        if (const auto problems = show_one(file, options); !problems.empty())
+            code = report_errors(problems);
     return code;
 }
 

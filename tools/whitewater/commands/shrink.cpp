@@ -150,7 +150,6 @@ po::options_description shrink_options() {
 }  // namespace
 
 int shrink_command(const Words& words) {
-    Parsed parsed;
     const Help help{
         "usage: whitewater shrink [OPTION]... FAILURE",
         "Minimizes a failure to the shortest scenario that fails in the same way. FAILURE is a "
@@ -158,33 +157,27 @@ int shrink_command(const Words& words) {
         "seed is used. The result lists each fault and each operation on its own line. Without "
         "--output, a failure folder is updated with the result and a new REPORT.md.\n" +
             std::string(about_names)};
-    if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
+    const Parsed parsed = parse_words(words, shrink_options(), help);
 
     CommandOptions options;
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
     const std::optional<campaign::Seeds> seeds = seeds_given(parsed, errors);
     if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "shrink one failure at a time"));
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(errors);
     const std::string output = text_of(parsed, "output");
     if (!output.empty())
-        if (const auto clashes =
-                host::output_errors(scenarios::FailureFolder(parsed.files.front()).originals(),
-                                    outputs_given(parsed, {"output"}));
-            !clashes.empty())
-            return report_errors(clashes);
-    Result<FailureFile> file = read_failure(
-        parsed.files.front(), campaign::setup_overrides(options.simulation.saved), seeds);
-    if (!file) return report_errors(file.errors());
-    std::vector<scenarios::Scenario> runnable{file->scenario};
-    if (const auto error = campaign::error_for_property(file->saved, file->folder))
-        return report_errors({*error});
-    if (const auto adopted = adopt_options(parsed, *file, options); !adopted)
-        return report_errors(adopted.errors());
-    if (const auto code = choose_raft(parsed, options, runnable)) return *code;
+        refuse_any(host::output_errors(scenarios::FailureFolder(parsed.files.front()).originals(),
+                                       outputs_given(parsed, {"output"})));
+    FailureFile file = or_refuse(read_failure(
+        parsed.files.front(), campaign::setup_overrides(options.simulation.saved), seeds));
+    std::vector<scenarios::Scenario> runnable{file.scenario};
+    refuse_any(campaign::error_for_property(file.saved, file.folder));
+    or_refuse(adopt_options(parsed, file, options));
+    or_refuse(choose_raft(parsed, options, runnable));
     if (runnable.empty()) return report_nothing_applicable(options.simulation, options.digest);
-    file->scenario = std::move(runnable.front());
+    file.scenario = std::move(runnable.front());
     host::catch_interrupts();
-    return Shrink(options.simulation, output).run(*file);
+    return Shrink(options.simulation, output).run(file);
 }
 
 }  // namespace whitewater::tools

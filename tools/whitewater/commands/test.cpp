@@ -78,20 +78,17 @@ std::string folder_of_results(const Parsed& parsed) {
 }
 
 // Takes the seeds and the time from the folder's search, unless the command line chooses them.
-std::vector<Diagnostic> resume(const Parsed& parsed, const campaign::CampaignFolder& folder,
-                               TestPlan& plan) {
+void resume(const Parsed& parsed, const campaign::CampaignFolder& folder, TestPlan& plan) {
     plan.is_resumed = true;
-    if (!plan.searches || !folder.has_plan()) return {};
+    if (!plan.searches || !folder.has_plan()) return;
     const bool is_chosen = parsed.has("seeds") || parsed.has("for") || parsed.has("profile");
     if (!is_chosen) plan.search.lasting.reset();
     if (!is_chosen || plan.has_fresh_seeds) plan.search.seeds.reset();
     const scenarios::SavedOptions options = plan.search.options;
-    std::vector<Diagnostic> errors = folder.complete(plan.search);
-    if (errors.empty() && plan.search.options != options)
-        errors.push_back(about(folder.path(), "this test had further options; pass them again"));
-    plan.has_fresh_seeds =
-        errors.empty() && plan.search.seeds.value_or(campaign::Seeds()).last == UINT64_MAX;
-    return errors;
+    refuse_any(folder.complete(plan.search));
+    if (plan.search.options != options)
+        refuse(folder.path(), "this test had further options; pass them again");
+    plan.has_fresh_seeds = plan.search.seeds.value_or(campaign::Seeds()).last == UINT64_MAX;
 }
 
 }  // namespace
@@ -103,7 +100,7 @@ bool is_option_of_test(const std::string& name) {
 // Runs `whitewater test` in the project's folder, and returns the exit code. It builds the Raft and
 // plans the runs, and then locks a folder for the results. It refuses one with files that it didn't
 // write, and starts over unless --resume is given.
-int test_command(const std::vector<std::string>& words) {
+int test_command(const Words& words) {
     const Help help{
         .usage = "usage: whitewater test [OPTION]... [FILE|DIR]...",
         .about =
@@ -114,21 +111,19 @@ int test_command(const std::vector<std::string>& words) {
             "is pre-existing or inconclusive. If you name a FILE, it replaces the project's "
             "scenarios and the search.\n",
         .needs_file = false};
-    Parsed parsed;
-    if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
+    Parsed parsed = parse_words(words, test_options(), help);
     const bool resumes = parsed.has("resume");
     if (resumes && parsed.has("out") && text_of(parsed, "out") != text_of(parsed, "resume"))
-        return report_errors({about("--out", "a test stays in the folder that --resume names")});
-    Result<scenarios::Project> project = campaign::project_here();
-    if (!project) return report_errors(project.errors());
+        refuse("--out", "a test stays in the folder that --resume names");
+    scenarios::Project project = or_refuse(campaign::project_here());
     // The project's file has its bare name only if it is in the working directory.
-    const bool is_elsewhere = project->file != scenarios::project_file;
-    if (is_elsewhere) enter_project(*project, parsed);
+    const bool is_elsewhere = project.file != scenarios::project_file;
+    if (is_elsewhere) enter_project(project, parsed);
 
     TestPlan plan;
-    plan.project = std::move(*project);
+    plan.project = std::move(project);
     plan.fails_fast = parsed.has("fail-fast");
-    if (const auto code = complete(plan, parsed)) return *code;
+    or_refuse(complete(plan, parsed));
     // After a change of directory, use an absolute path, so that printed paths work in the user's
     // shell.
     const fs::path results = folder_of_results(parsed);
@@ -138,16 +133,15 @@ int test_command(const std::vector<std::string>& words) {
     const bool is_of_explore =
         campaign::CampaignFolder(results, campaign::CampaignFolder::Owner::explore).has_plan();
     if (is_of_explore || has_foreign_files(results))
-        return report_errors({about(folder.path(), "this folder is in use; name a new one")});
-    if (const auto locked = folder.lock(terminal); !locked) return report_errors(locked.errors());
+        refuse(folder.path(), "this folder is in use; name a new one");
+    or_refuse(folder.lock(terminal));
     if (!folder.is_locked()) return 0;  // the lost output sets the exit code
-    if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
-        return report_errors(errors);
-    if (!resumes) {
+    refuse_any(errors_in_outputs(parsed, plan));
+    if (resumes) {
+        resume(parsed, folder, plan);
+    } else {
         folder.forget_results();
         folder.forget_plan();
-    } else if (const auto errors = resume(parsed, folder, plan); !errors.empty()) {
-        return report_errors(errors);
     }
     host::catch_interrupts();
     return run_test(plan, folder, terminal);

@@ -76,9 +76,8 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
         options.output = text_of(parsed, "output");
         host::OutputFile output{"--output", options.output};
         if (text_of(parsed, "to") == "history") output.kind = host::FileKind::history;
-        const auto clashes =
-            host::output_errors({options.file}, {output}, host::Dash::is_standard_output);
-        errors.append_range(clashes);
+        errors.append_range(
+            host::output_errors({options.file}, {output}, host::Dash::is_standard_output));
         if (options.output == "-") options.output.clear();
     }
     if (!parsed.has("to")) {
@@ -140,20 +139,16 @@ Result<void> write_format(const sim::Trace& trace, const TraceCommandOptions& op
 }
 
 int write_one(const TraceCommandOptions& options) {
-    const Result<sim::Trace> trace = host::load_trace(options.file);
-    if (!trace) return report_errors(trace.errors());
-    if (auto errors = scenarios::filter_errors(*trace, options.filter, options.file);
-        !errors.empty())
-        return report_errors(errors);
+    const sim::Trace trace = or_refuse(host::load_trace(options.file));
+    refuse_any(scenarios::filter_errors(trace, options.filter, options.file));
     const bool is_printed = options.output.empty();
     std::optional<host::FileWriter> file;
     if (!is_printed) file.emplace(options.output);
     std::string remark;
-    const Result<void> written = write_format(
-        *trace, options,
-        [&](std::string_view text) { is_printed ? options.format.print(text) : file->write(text); },
-        remark);
-    if (!written) return report_errors(written.errors());
+    const auto out = [&](std::string_view text) {
+        is_printed ? options.format.print(text) : file->write(text);
+    };
+    or_refuse(write_format(trace, options, out, remark));
     if (file) {
         if (const std::string problem = file->commit(); !problem.empty()) {
             print_unwritten(problem);
@@ -168,7 +163,6 @@ int write_one(const TraceCommandOptions& options) {
 }  // namespace
 
 int trace_command(const Words& words) {
-    Parsed parsed;
     const Help help{
         "usage: whitewater trace TRACE --to FORMAT [-o FILE] [OPTION]...",
         "Converts a trace for use with other tools:\n"
@@ -180,15 +174,12 @@ int trace_command(const Words& words) {
         "  mermaid   a sequence diagram, for a README or an issue\n"
         "tools/docs/formats.md describes traces, and tools/docs/histories.md describes histories.\n"
         "'whitewater trace merge' builds a trace from the journals of real servers.\n"};
-    if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
-    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
+    Parsed parsed = parse_words(words, trace_options(), help);
+    refuse_any(use_traces_of_folders(parsed.files));
     TraceCommandOptions options;
-    const std::vector<Diagnostic> errors = read_options(parsed, options);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(read_options(parsed, options));
     if (options.format.name == "binary" && options.output.empty() && isatty(STDOUT_FILENO) != 0)
-        return report_errors(
-            {about("--output", "a terminal cannot show a binary trace; name a file")});
+        refuse("--output", "a terminal cannot show a binary trace; name a file");
     return write_one(options);
 }
 

@@ -23,7 +23,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-Result<Words> journals_in(const Words& paths) {
+Words journals_in(const Words& paths) {
     Words names;
     for (const std::string& path : paths) {
         std::error_code error;
@@ -31,14 +31,12 @@ Result<Words> journals_in(const Words& paths) {
             names.push_back(path);
             continue;
         }
-        const Result<Words> journals = host::files_below(path, ".journal", console());
-        if (!journals) return journals.errors();
-        names.append_range(*journals);
-        if (journals->empty())
-            return about(
-                path,
-                "this folder has no journals; start a new cluster with 'whitewater cluster "
-                "start --trace', or with the setting 'journal'");
+        const Words journals = or_refuse(host::files_below(path, ".journal", console()));
+        names.append_range(journals);
+        if (journals.empty())
+            refuse(path,
+                   "this folder has no journals; start a new cluster with 'whitewater cluster "
+                   "start --trace', or with the setting 'journal'");
     }
     std::ranges::sort(names);
     return names;
@@ -54,22 +52,21 @@ bool is_locked(const std::string& name) {
 }
 
 // An event of a journal takes 13 bytes or more, so the events stay below the limit of a trace.
-std::optional<Diagnostic> size_error(const Words& names) {
+void check_size_of_journals(const Words& names) {
     constexpr std::uintmax_t most_bytes = std::uintmax_t{1} << 30;
     std::uintmax_t bytes = 0;
     for (const std::string& name : names) {
         std::error_code unknown;
         if (const std::uintmax_t size = fs::file_size(name, unknown); !unknown) bytes += size;
         if (bytes > most_bytes)
-            return about(name,
-                         "with this one, the journals exceed the limit of 1 GiB; cut the last "
-                         "journals short with 'head -c', or lower the setting 'journal'");
+            refuse(name,
+                   "with this one, the journals exceed the limit of 1 GiB; cut the last "
+                   "journals short with 'head -c', or lower the setting 'journal'");
     }
-    return std::nullopt;
 }
 
 Result<importers::MergedTrace> merge_files(const Words& names) {
-    if (const auto error = size_error(names)) return *error;
+    check_size_of_journals(names);
     const auto since_1970 = std::chrono::system_clock::now().time_since_epoch();
     const Time now{std::chrono::duration_cast<std::chrono::microseconds>(since_1970).count()};
     std::vector<importers::JournalFile> files;
@@ -77,11 +74,8 @@ Result<importers::MergedTrace> merge_files(const Words& names) {
     for (const std::string& name : names) {
         const bool is_open = is_locked(name);
         if (is_open) until = now;
-        const Result<Bytes> bytes = host::read_file(name);
-        if (!bytes) return bytes.errors();
-        Result<sim::Journal> journal = sim::read_journal(*bytes, name);
-        if (!journal) return journal.errors();
-        files.push_back({name, std::move(*journal), is_open});
+        const Bytes bytes = or_refuse(host::read_file(name));
+        files.push_back({name, or_refuse(sim::read_journal(bytes, name)), is_open});
     }
     return importers::merge_journals(files, until);
 }
@@ -96,27 +90,22 @@ int trace_merge_command(const Words& words) {
         "usage: whitewater trace merge FOLDER|JOURNAL... [-o FILE]",
         "Merges the journals of real servers into one trace, for 'check', 'show', and 'view'. "
         "Folders are searched recursively. The servers may still be running.\n"};
-    Parsed parsed;
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    const Result<Words> names = journals_in(parsed.files);
-    if (!names) return report_errors(names.errors());
+    const Parsed parsed = parse_words(words, options, help);
+    const Words names = journals_in(parsed.files);
     const std::string output = text_of(parsed, "output");
     const host::NameSource source = parsed.options.at("output").defaulted()
                                         ? host::NameSource::derived
                                         : host::NameSource::given;
-    const std::vector<Diagnostic> clashes =
-        host::output_errors(*names, {{"--output", output, host::FileKind::trace, source}});
-    if (!clashes.empty()) return report_errors(clashes);
+    refuse_any(host::output_errors(names, {{"--output", output, host::FileKind::trace, source}}));
 
-    const Result<importers::MergedTrace> merged = merge_files(*names);
-    if (!merged) return report_errors(merged.errors());
-    const sim::Trace& trace = merged->trace;
-    for (const std::string& remark : merged->remarks) print_err("note: {}\n", remark);
+    const importers::MergedTrace merged = or_refuse(merge_files(names));
+    const sim::Trace& trace = merged.trace;
+    for (const std::string& remark : merged.remarks) print_err("note: {}\n", remark);
     if (write_output(output, as_text(sim::to_binary(trace))))
         print_out(
             "wrote {0}: {1} events from {2} journals\n"
             "check it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",
-            output, trace.records.size(), names->size());
+            output, trace.records.size(), names.size());
     return 0;
 }
 

@@ -39,6 +39,21 @@ host::OutputFile page_for(const Parsed& parsed, const std::string& input) {
     return {input, page_name(input), host::FileKind::replay_page, host::NameSource::derived};
 }
 
+// Returns the page to write for each trace, or the one page without any.
+std::vector<host::OutputFile> pages_for(const Parsed& parsed, const Words& traces) {
+    if (parsed.has("output") && traces.size() > 1)
+        refuse("--output",
+               "one page holds only one trace; leave out --output to write a page per trace");
+    if (parsed.has("output") || traces.empty()) return {page_for(parsed, "whitewater")};
+    std::vector<host::OutputFile> pages;
+    for (const std::string& file : traces) {
+        if (std::error_code none; std::filesystem::is_other(file, none))
+            refuse(file, "not a regular file, so name the page with -o");
+        pages.push_back(page_for(parsed, file));
+    }
+    return pages;
+}
+
 void write_page(const std::string& text, const std::string& page) {
     if (page == "-")
         print_bytes(text);
@@ -72,13 +87,11 @@ bool names_run(const Parsed& parsed) {
 
 // Runs a scenario and writes its page. Returns 0 if the page was written, even if the run failed.
 int view_run(Parsed parsed) {
-    if (parsed.files.size() > 1)
-        return report_errors({about("FILE", "view one scenario at a time")});
+    if (parsed.files.size() > 1) refuse("FILE", "view one scenario at a time");
     const std::string name =
         parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
     const host::OutputFile output = page_for(parsed, name);
-    if (const auto errors = host::output_errors(parsed.files, {output}); !errors.empty())
-        return report_errors(errors);
+    refuse_any(host::output_errors(parsed.files, {output}));
     const std::string& page = output.name;
     parsed.options.try_emplace("html", page, false);
     prefer_project(parsed);
@@ -102,40 +115,21 @@ int view_command(const Words& words) {
     add_project_options(of_runs);
     add_simulation_options(of_runs);
     options.add(of_runs);
-    Parsed parsed;
     const Help help{"usage: whitewater view [OPTION]... [FILE]...",
                     "Writes a run's replay page, a single HTML file that works offline. FILE is a "
                     "trace, a failure folder, or a scenario. Inside a project, a scenario runs "
                     "against the project's Raft. Without FILE, the replay page opens with a tour "
                     "of Raft and a choice of example runs.\n",
                     false};
-    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    Parsed parsed = parse_words(words, options, help);
     if (names_run(parsed)) return view_run(parsed);
     for (const auto& each : of_runs.options())
         if (parsed.options.contains(each->long_name()))
-            return report_errors({about("--" + each->long_name(), "needs a scenario or --seed")});
+            refuse("--" + each->long_name(), "needs a scenario or --seed");
     const Words named = parsed.files;
-    if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
-        return report_errors(lacking);
-    const bool is_named = parsed.has("output");
-    if (is_named && parsed.files.size() > 1)
-        return report_errors(
-            {about("--output",
-                   "one page holds only one trace; leave out --output to write a page per trace")});
-    std::vector<host::OutputFile> pages;
-    if (is_named || parsed.files.empty())
-        pages.push_back(page_for(parsed, "whitewater"));
-    else
-        for (const std::string& file : named) {
-            std::error_code none;
-            if (std::filesystem::exists(file, none) &&
-                !std::filesystem::is_regular_file(file, none) &&
-                !std::filesystem::is_directory(file, none))
-                return report_errors({about(file, "not a regular file, so name the page with -o")});
-            pages.push_back(page_for(parsed, file));
-        }
-    const auto errors = host::output_errors(parsed.files, pages, host::Dash::is_standard_output);
-    if (!errors.empty()) return report_errors(errors);
+    refuse_any(use_traces_of_folders(parsed.files));
+    const std::vector<host::OutputFile> pages = pages_for(parsed, named);
+    refuse_any(host::output_errors(parsed.files, pages, host::Dash::is_standard_output));
     if (parsed.files.empty()) write_page(campaign::replay_page({}, {}), pages.front().name);
     int worst = 0;
     for (std::size_t i = 0; i < parsed.files.size(); ++i) {

@@ -244,11 +244,10 @@ Result<void> add_old_version(CommandOptions& options, const std::string& directo
     return {};
 }
 
-std::optional<int> choose_raft(const Parsed& parsed, CommandOptions& options,
-                               std::vector<scenarios::Scenario>& scenarios) {
-    if (const auto opened = open_chosen_raft(parsed, options); !opened)
-        return report_errors(opened.errors());
-    if (const auto added = add_old_version(options); !added) return report_errors(added.errors());
+Result<void> choose_raft(const Parsed& parsed, CommandOptions& options,
+                         std::vector<scenarios::Scenario>& scenarios) {
+    if (auto opened = open_chosen_raft(parsed, options); !opened) return opened;
+    if (auto added = add_old_version(options); !added) return added;
     note_chosen_raft(parsed, options);
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
     if (const Result<Project> project = campaign::project_here();
@@ -257,9 +256,7 @@ std::optional<int> choose_raft(const Parsed& parsed, CommandOptions& options,
         if (!campaign::is_raft_of(*project, options.simulation.source()))
             options.digest.ending += ", NOT the project's";
     }
-    const Result<void> fitted =
-        fit_to_raft(options.simulation, scenarios, options.failure_saved_by, console());
-    return fitted ? std::nullopt : std::optional(report_errors(fitted.errors()));
+    return fit_to_raft(options.simulation, scenarios, options.failure_saved_by, console());
 }
 
 // The project's Raft needs no name, which also keeps a command right in another clone. Inside a

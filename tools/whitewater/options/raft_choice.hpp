@@ -37,10 +37,9 @@ Result<void> open_chosen_raft(const Parsed& parsed, CommandOptions& options);
 // Puts the version that `options.upgrade_from` names beside that Raft, unless it has one already. A
 // git revision is built as the project in `directory` says.
 Result<void> add_old_version(CommandOptions& options, const std::string& directory = ".");
-// Does both, and leaves out the scenarios that the Raft can't run. Returns the exit code if that
-// fails.
-std::optional<int> choose_raft(const Parsed& parsed, CommandOptions& options,
-                               std::vector<scenarios::Scenario>& scenarios);
+// Does both, and leaves out the scenarios that the Raft can't run.
+Result<void> choose_raft(const Parsed& parsed, CommandOptions& options,
+                         std::vector<scenarios::Scenario>& scenarios);
 
 // Notes in `options` how a printed command selects the Raft that they have.
 void note_chosen_raft(const Parsed& parsed, CommandOptions& options);

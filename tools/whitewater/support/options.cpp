@@ -28,7 +28,7 @@ constexpr auto everyday_options = std::to_array<std::string_view>(
     {"base", "brief", "explain", "for", "format", "from", "html", "model", "node", "output",
      "profile", "raft", "seed", "seeds", "swarm", "to", "trace", "until", "why"});
 
-constexpr std::size_t short_help_width = 80;
+constexpr std::size_t help_width = 80;
 constexpr std::size_t description_column = 24;
 
 std::string_view before_first(std::string_view mark, std::string_view text) {
@@ -39,7 +39,7 @@ std::string_view before_first(std::string_view mark, std::string_view text) {
 // clause about each option. A command with many options shows only the everyday ones.
 std::string short_help(std::string_view about, const po::options_description& options) {
     const std::string sentence(before_first(". ", before_first(".\n", about)));
-    std::string text = wrapped_lines(sentence + ".\n\n", short_help_width, 0);
+    std::string text = wrapped_lines(sentence + ".\n\n", help_width, 0);
     for (const auto& option : options.options()) {
         const std::string& name = option->long_name();
         if (options.options().size() > max_unfiltered_options &&
@@ -48,7 +48,7 @@ std::string short_help(std::string_view about, const po::options_description& op
         const std::string form = fmt::format("  --{} {} ", name, option->format_parameter());
         const std::string line = fmt::format("{:<{}}{}", form, description_column,
                                              before_first("; ", option->description()));
-        text += wrapped(line, short_help_width, description_column) + "\n";
+        text += wrapped(line, help_width, description_column) + "\n";
     }
     return text + fmt::format("{:<{}}print the full help\n", "  --help", description_column);
 }
@@ -64,46 +64,48 @@ std::string hint_for_option(std::string name, const po::options_description& opt
     return scenarios::did_you_mean(name, {names.begin(), names.end()});
 }
 
+[[noreturn]] void refuse_words(const Help& help, const std::string& problem) {
+    print_err("whitewater: {}\n", problem);
+    print_err_lines(help.usage + "\n");
+    throw EarlyExit(exit_code(scenarios::Verdict::usage));
+}
+
+std::string full_help(std::string_view about, const po::options_description& options) {
+    std::ostringstream text;
+    text << wrapped_lines(about, help_width, 0) << '\n' << options;
+    return text.str();
+}
+
 }  // namespace
 
-std::optional<int> parse_words(const Words& words, const po::options_description& options,
-                               const Help& help, Parsed& parsed) {
+Parsed parse_words(const Words& words, const po::options_description& options, const Help& help) {
     po::options_description all;
     all.add(options).add_options()("help,h", "print this help; -h prints a summary");
     po::options_description with_files;
     with_files.add(all).add_options()("file", po::value<Words>()->composing());
     po::positional_options_description positional;
     positional.add("file", -1);
+    Parsed parsed;
     try {
         po::store(po::command_line_parser(words).options(with_files).positional(positional).run(),
                   parsed.options);
         po::notify(parsed.options);
+    } catch (const po::unknown_option& error) {
+        refuse_words(help, error.what() + hint_for_option(error.get_option_name(), all));
     } catch (const po::error& error) {
-        const auto* unknown = dynamic_cast<const po::unknown_option*>(&error);
-        print_err("whitewater: {}{}\n", error.what(),
-                  unknown == nullptr ? "" : hint_for_option(unknown->get_option_name(), all));
-        print_err_lines(help.usage + "\n");
-        return scenarios::exit_code(scenarios::Verdict::usage);
-    }
-    if (parsed.has("help") && std::ranges::contains(words, "-h")) {
-        print_lines(fmt::format("{}\n\n{}", help.usage, short_help(help.about, options)));
-        return 0;
+        refuse_words(help, error.what());
     }
     if (parsed.has("help")) {
-        std::ostringstream list;
-        list << all;
-        print_lines(
-            fmt::format("{}\n\n{}\n{}", help.usage, wrapped_lines(help.about, 80, 0), list.str()));
-        return 0;
+        const bool is_short = std::ranges::contains(words, "-h");
+        print_lines(help.usage + "\n\n" +
+                    (is_short ? short_help(help.about, options) : full_help(help.about, all)));
+        throw EarlyExit(0);
     }
-    if (parsed.has("file")) parsed.files = parsed.options["file"].as<Words>();
-    if (parsed.files.empty() && help.needs_file) {
-        print_err("whitewater: name at least one file{}\n",
-                  parsed.has("seed") ? hint_for_option("--swarm", all) : "");
-        print_err_lines(help.usage + "\n");
-        return scenarios::exit_code(scenarios::Verdict::usage);
-    }
-    return std::nullopt;
+    parsed.files = texts_of(parsed, "file");
+    if (parsed.files.empty() && help.needs_file)
+        refuse_words(help, "name at least one file" +
+                               (parsed.has("seed") ? hint_for_option("--swarm", all) : ""));
+    return parsed;
 }
 
 void add_fail_on_option(po::options_description& options) {

@@ -10,7 +10,7 @@
 
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/host/text_lines.hpp"
-#include "sim/base/result.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools {
 
@@ -31,10 +31,9 @@ struct Help {
     bool needs_file = true;
 };
 
-// Parses the words into `parsed` and returns nullopt. If they ask for help or are wrong, prints the
-// help or the error and returns the exit code.
-std::optional<int> parse_words(const Words& words, const po::options_description& options,
-                               const Help& help, Parsed& parsed);
+// Returns the parsed words. If they ask for help or are wrong, prints the help or the error, and
+// throws EarlyExit.
+Parsed parse_words(const Words& words, const po::options_description& options, const Help& help);
 
 // Describes the value of an option as a text, which the help calls `name`.
 inline po::typed_value<std::string>* text_value(const char* name) {

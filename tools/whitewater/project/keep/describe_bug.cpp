@@ -47,8 +47,9 @@ Result<scenarios::Scenario> prepare(const std::string& folder, CommandOptions& o
     if (const auto adopted = adopt_options(parsed, *file, options); !adopted)
         return adopted.errors();
     std::vector<scenarios::Scenario> runnable{file->scenario};
-    if (choose_raft(parsed, options, runnable) || runnable.empty())
-        return about(folder, "the project's Raft can't run it");
+    const Result<void> chosen = choose_raft(parsed, options, runnable);
+    if (!chosen) report_errors(chosen.errors());
+    if (!chosen || runnable.empty()) return about(folder, "the project's Raft can't run it");
     runnable.front().setup.seed = file->seeds.first;
     return runnable.front();
 }

@@ -364,14 +364,12 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
 }
 
 // Fills in the plan of a test from the project's file and the command line, and opens the Rafts.
-// Then it derives the search, which alone gets the project's `set`. Prints any mistakes, and then
-// returns the exit code.
-std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
-    if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
-        return report_errors(errors);
+// Then it derives the search, which alone gets the project's `set`.
+Result<void> complete(TestPlan& plan, const Parsed& parsed) {
+    if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty()) return errors;
     if (const auto fitted = fit_to_raft(plan.options, plan.scenarios, /*saved_by=*/"", console());
         !fitted)
-        return report_errors(fitted.errors());
+        return fitted.errors();
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
     left_out.insert_range(left_out.begin(), plan.why_untried);
@@ -392,7 +390,7 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     plan.search = campaign::plan_of(searching, {}, plan.search);
     // Draw up the runs only to report their mistakes now. TestRuns relies on there being none.
     const Result<campaign::Runs> runs = campaign::Runs::of(plan.search, searching);
-    return runs ? std::nullopt : std::optional(report_errors(runs.errors()));
+    return runs ? Result<void>() : runs.errors();
 }
 
 }  // namespace whitewater::tools

@@ -51,9 +51,9 @@ struct TestPlan {
     const char* name_of_base() const { return release.empty() ? "the base" : "the release"; }
 };
 
-// Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.
+// Reads all files, builds the adapter, and opens it.
 // REQUIRES: `plan.project` is set, and its folder is the working directory.
-std::optional<int> complete(TestPlan& plan, const Parsed& parsed);
+Result<void> complete(TestPlan& plan, const Parsed& parsed);
 
 // Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
 // or a failure that `whitewater keep` has saved.

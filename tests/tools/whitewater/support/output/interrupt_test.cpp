@@ -22,7 +22,7 @@ CommandResult interrupted(const Words& words, void (*interrupt)(pid_t)) {
         ::dup2(ends[1], STDERR_FILENO);
         ::close(ends[0]);
         ::close(ends[1]);
-        ::_exit(final_exit_code(run_command(words)));
+        ::_exit(final_exit_code(call_command(run_command, words)));
     }
     ::close(ends[1]);
     CommandResult result;
