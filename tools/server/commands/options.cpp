@@ -16,7 +16,7 @@ namespace {
 
 Result<Targets> endpoints_in(const std::string& list) {
     Targets targets;
-    for (const std::string& word : tools::split_at_each(list + ',', ',')) {
+    for (const std::string& word : split_at_each(list + ',', ',')) {
         const auto [scheme, address] = read_url(word);
         if (scheme == Scheme::https) targets.usual_tls.emplace();
         if (!address)
