@@ -25,6 +25,8 @@ struct OperationResult {
     std::uint64_t index = 0;  // answered: the log index at which the store was read or written
     std::uint64_t term = 0;   // answered: the term of that entry; 0 for a read without a log entry
     NodeId by;                // answered: the replica that answered
+
+    bool is_answered() const { return ending == Ending::answered; }
 };
 // Returns the result in the words of the scenario language: "ok", a value, "none", "failed",
 // "refused" or "timeout".

@@ -179,6 +179,13 @@ std::optional<NodeId> Cluster::leader(NodeSet among) const {
     return latest;
 }
 
+NodeSet Cluster::reached_by(NodeId server) const {
+    return up().where([&](NodeId id) {
+        return !world_.is_paused(id) && (id == server || (world_.is_connected(server, id) &&
+                                                          world_.is_connected(id, server)));
+    });
+}
+
 bool Cluster::log_holds(NodeId node, std::string_view value) const {
     const std::vector<raft::EntryId>& entries = operations().entries_writing(value);
     return std::ranges::any_of(entries, [this, node](raft::EntryId entry) {

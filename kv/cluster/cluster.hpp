@@ -14,6 +14,7 @@
 #include "kv/cluster/monitor.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check_failure.hpp"
+#include "sim/base/prng.hpp"
 #include "sim/world/world.hpp"
 
 namespace whitewater::kv {
@@ -46,6 +47,11 @@ struct ClusterSettings {
     ClusterObserver* observer = nullptr;  // may be null; must outlive the cluster
     ApplicationFactory application{};     // may be empty
 };
+
+// Returns the ID that `key` gives an operation. It is never 0, which stands for no operation.
+inline OperationId operation_id(Key key) {
+    return {key.bits() | 1};
+}
 
 class ForcedCluster;
 
@@ -131,6 +137,8 @@ class Cluster {
     NodeSet running_members() const { return up() & configuration().members(); }
     NodeSet clients() const { return clients_; }
     NodeSet up() const { return seen().up & servers_; }
+    // Returns the running servers that aren't paused, and can exchange messages with this one.
+    NodeSet reached_by(NodeId server) const;
     // Returns the servers that are down because they have left the cluster.
     NodeSet departed() const { return departed_; }
     const ServerView& view(NodeId node) const { return seen().servers[node]; }

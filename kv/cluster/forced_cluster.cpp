@@ -173,11 +173,11 @@ void ForcedCluster::read_next_key() {
         return;
     }
     Task task;
-    task.op = {Key(cluster_.settings().seed).with("forced cluster").with(++reads_).bits() | 1};
+    task.op = operation_id(Key(cluster_.settings().seed).with("forced cluster").with(++reads_));
     task.request = Request::get(*unread_keys_.begin());
     task.patience = 4;  // a scenario's short timeouts are meant for its own clients
     task.done = [this, starts = forced_starts_](const OperationResult& result) {
-        if (result.ending == OperationResult::Ending::answered && starts == forced_starts_)
+        if (result.is_answered() && starts == forced_starts_)
             unread_keys_.erase(unread_keys_.begin());
         read_next_key();
     };

@@ -261,8 +261,8 @@ void Monitor::on_result(NodeId client, const Task& task, const OperationResult& 
     const sim::Seq event = emitter_.emit_result(client, task, result);
     operations_.resulted(task, result, timeline_.now, event);
     if (observer_ != nullptr) observer_->on_result(task.op, result, timeline_.now);
-    const bool was_written = result.ending == OperationResult::Ending::answered &&
-                             result.term != 0 && result.response.outcome == Outcome::ok;
+    const bool was_written =
+        result.is_answered() && result.term != 0 && result.response.outcome == Outcome::ok;
     if (!was_written) return;
     const raft::EntryId entry{raft::Term{result.term}, raft::Index{result.index}};
     last_acknowledged_ = std::max(last_acknowledged_, entry.index);

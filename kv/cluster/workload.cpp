@@ -65,13 +65,13 @@ void Workload::issue(Worker& worker) {
     };
     worker.is_waiting = true;
     if (++issued_ == settings_.operations) cluster_.end_stretch();
-    cluster_.submit(worker.client, {OperationId{key.with("id").bits() | 1},
-                                    request(worker, kind, key), settings_.via, done});
+    cluster_.submit(worker.client, {operation_id(key.with("id")), request(worker, kind, key),
+                                    settings_.via, done});
 }
 
 void Workload::note_answer(Worker& worker, OperationKind kind, const OperationResult& result) {
     worker.is_waiting = false;
-    const bool is_answered = result.ending == OperationResult::Ending::answered;
+    const bool is_answered = result.is_answered();
     if (is_answered) ++answered_;
     if (is_answered && result.response.outcome != Outcome::ok) ++mismatched_;
     if (result.ending == OperationResult::Ending::refused) ++refused_;

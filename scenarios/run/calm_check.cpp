@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 
+#include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -35,21 +36,10 @@ CalmCheck::CalmCheck(const Scenario& scenario, const StepRunner& steps, kv::Clus
     cluster.note_failures([&cluster] { cluster.world().inject(sim::Release{}); });
 }
 
-// Returns the running servers that can exchange messages with this one.
-NodeSet CalmCheck::reached_by(NodeId server) const {
-    const sim::World& world = cluster_.world();
-    NodeSet reached;
-    for (const NodeId id : cluster_.up())
-        if (!world.is_paused(id) &&
-            (id == server || (world.is_connected(server, id) && world.is_connected(id, server))))
-            reached.insert(id);
-    return reached;
-}
-
 // n3 of n1..n3 is isolated, and the scenario removes n2. Then nothing can be committed.
 bool CalmCheck::has_quorum() const {
     for (const NodeId id : leader_ == nobody ? cluster_.up() : NodeSet::of(leader_))
-        if (cluster_.membership().is_met_by(reached_by(id))) return true;
+        if (cluster_.membership().is_met_by(cluster_.reached_by(id))) return true;
     return false;
 }
 
@@ -83,9 +73,9 @@ void CalmCheck::check_operations() {
     for (const Step& step : scenario_.steps)
         if (const auto* operation = std::get_if<ClientOperation>(&step.action))
             last_steps[operation->client] = &step;
-    const NodeSet members = reached_by(leader_) & cluster_.configuration().members();
+    const NodeSet members = cluster_.reached_by(leader_) & cluster_.configuration().members();
     for (const auto& [asker, step] : last_steps) {
-        if (cluster_.is_idle(asker.value - client(0).value)) continue;
+        if (cluster_.is_idle(client_ordinal(asker))) continue;
         const bool is_read = std::get<ClientOperation>(step->action).kind == OperationKind::get;
         const char* id = is_read ? calm_ids::unanswered_read : calm_ids::unanswered_write;
         const NodeSet asked = steps_.servers_named_by(*step);
@@ -107,7 +97,7 @@ void CalmCheck::check_logs() {
     if (cluster_.membership().used_by(leader_).is_joint() || cluster_.configuration().is_joint())
         fail(calm_ids::joint_configuration, "the cluster had not left its joint configuration",
              leader_);
-    for (const NodeId id : reached_by(leader_) & cluster_.configuration().members())
+    for (const NodeId id : cluster_.reached_by(leader_) & cluster_.configuration().members())
         if (cluster_.view(id).last < leader.last)
             fail(calm_ids::lagging_log,
                  fmt::format("{} lacked entry {} of the leader {}", name_of(id), leader.last.value,
@@ -129,14 +119,11 @@ void CalmCheck::check_service() {
 
 // Keeps only the first finding with each ID.
 void CalmCheck::fail(const char* id, const std::string& problem, NodeId server) {
-    const auto has_id = [id](const Finding& finding) { return finding.id == id; };
-    if (std::ranges::any_of(findings, has_id)) return;
-    Finding finding =
-        make_finding(Verdict::liveness, id,
-                     fmt::format("{} after {}, so only a timer or a retry could still help: {}",
-                                 problem, to_text(pause), describe(cluster_)));
-    if (server != nobody) finding.servers = {server};
-    findings.push_back(found_now(std::move(finding), cluster_.world()));
+    if (std::ranges::contains(findings, id, &Finding::id)) return;
+    const std::string sentence = fmt::format(
+        "{} after {}, so only a timer or a retry could still help", problem, to_text(pause));
+    findings.push_back(stall_finding(id, sentence, cluster_));
+    if (server != nobody) findings.back().servers = {server};
 }
 
 // Exempts the finding with this ID, which doesn't count, or can't be looked for.

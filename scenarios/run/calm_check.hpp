@@ -28,7 +28,6 @@ class CalmCheck {
     std::vector<Exemption> exemptions;
 
   private:
-    NodeSet reached_by(NodeId server) const;
     bool has_quorum() const;
     void check_operations();
     void check_logs();

@@ -272,10 +272,8 @@ bool RunLoop::is_interrupted() {
 bool RunLoop::begin_liveness_phase(const Setup& setup) {
     steps_.stop_everything();
     operations_of_steps_ = cluster_.operations().history().size();
-    cluster_.note_failures([&] {
-        phase_.emplace(setup, cluster_, steps_.administrator(), options_.seed, judge_.patience(),
-                       LivenessPhase::Clients::wait);
-    });
+    cluster_.note_failures(
+        [&] { phase_.emplace(setup, cluster_, steps_.administrator(), judge_.patience()); });
     return phase_.has_value();
 }
 

@@ -33,6 +33,10 @@ constexpr NodeId node(std::uint32_t ordinal) {
 constexpr NodeId client(std::uint32_t ordinal) {
     return NodeId{64 + ordinal};
 }
+// The inverse of client(): returns 1 for c1.
+constexpr std::uint32_t client_ordinal(NodeId id) {
+    return id.value - client(0).value;
+}
 constexpr bool is_client(NodeId id) {
     return id.value > 64;
 }

@@ -83,7 +83,7 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
                                 sim::Seq event) {
     if (result.response.outcome == Outcome::not_done)
         return history_.complete(task.op, result.response, now);
-    if (result.ending != OperationResult::Ending::answered) {
+    if (!result.is_answered()) {
         history_.abandon(task.op, now);
         return;
     }

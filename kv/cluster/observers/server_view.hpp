@@ -10,6 +10,10 @@
 
 namespace whitewater::kv {
 
+constexpr bool is_campaigning(raft::Role role) {
+    return role == raft::Role::pre_candidate || role == raft::Role::candidate;
+}
+
 struct ServerState {
     bool is_up = false;
     raft::Role role = raft::Role::follower;

@@ -106,8 +106,7 @@ sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const Operat
     event.label = std::to_underlying(word_for(task.request.kind, result));
     if (result.response.outcome == Outcome::not_done)
         return timeline_.record(std::move(event), never_happened);
-    const bool has_value =
-        result.ending == OperationResult::Ending::answered && result.response.value.has_value();
+    const bool has_value = result.is_answered() && result.response.value.has_value();
     if (has_value && task.request.kind == OperationKind::call)  // its answer may be binary
         return timeline_.record(std::move(event), printable(*result.response.value));
     return timeline_.record(std::move(event), has_value ? std::string_view(*result.response.value)
@@ -150,11 +149,6 @@ sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::Quoru
         .add(TraceDetail::to_elect, size.to_elect)
         .add(TraceDetail::to_commit, size.to_commit);
     return record_with(first, {.kind = as_event(TraceKind::members)}, timeline_, details);
-}
-
-sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,
-                                    std::optional<Duration> lasting) {
-    return emit_request(text, kind, raft::Configuration(who), lasting);
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind,

@@ -36,10 +36,8 @@ class TraceEmitter {
                        sim::Details details = {});
     sim::Seq emit_members(const raft::ConfigurationEntry& committed);
     sim::Seq emit_quorum(const raft::Configuration& first, raft::QuorumSize size);
-    sim::Seq emit_request(std::string_view text, RequestKind kind = {}, NodeSet who = {},
-                          std::optional<Duration> lasting = {});
     sim::Seq emit_request(std::string_view text, RequestKind kind, const raft::Configuration& who,
-                          std::optional<Duration> lasting);
+                          std::optional<Duration> lasting = {});
     sim::Seq emit_stall(NodeId node, Duration duration);
     sim::Seq emit_observed(const raft::SequenceItem& item);
     void emit_traits(const raft::Configuration& first, const raft::Traits& traits);

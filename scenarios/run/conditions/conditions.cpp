@@ -10,6 +10,7 @@
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/run/conditions/evaluation.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -130,9 +131,7 @@ struct Evaluator {
         };
         if (test.on) return evaluation.holds_for_nodes(*test.on, has_value, progress);
         evaluation.saw([&] { return describe_each(cluster.servers(), progress); });
-        for (const NodeId id : cluster.servers())
-            if (has_value(id)) return true;
-        return false;
+        return cluster.servers().any_of(has_value);
     }
 
     bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
@@ -153,7 +152,7 @@ struct Evaluator {
     }
 
     bool operator()(const ClientIdle& test) const {
-        const bool is_idle = cluster.is_idle(test.client.value - client(0).value);
+        const bool is_idle = cluster.is_idle(client_ordinal(test.client));
         evaluation.saw([&] {
             return name_of(test.client) +
                    (is_idle ? " is idle" : " is still waiting for an answer");
@@ -189,9 +188,8 @@ struct Evaluator {
             });
         const raft::Configuration& members = cluster.configuration();
         evaluation.saw([&] { return "the members are " + describe(members); });
-        const auto chosen = conditions.selection.choose({&test.who}, evaluation.key);
-        return !std::holds_alternative<Unmatched>(chosen) && !members.is_joint() &&
-               std::get<0>(chosen).front() == members.voters();
+        const auto named = conditions.selection.choose(test.who, evaluation.key);
+        return named && !members.is_joint() && *named == members.voters();
     }
 
     // Returns true if the number of matching messages since the test's time compares as it demands.
@@ -218,8 +216,8 @@ struct Evaluator {
     bool operator()(const Fired& test) const {
         const std::uint64_t count = conditions.fired(test.fault);
         evaluation.saw([&] {
-            return fmt::format("'{}' took effect {} time{}", scenarios::word_for(test.fault), count,
-                               count == 1 ? "" : "s");
+            return fmt::format("'{}' took effect {}", scenarios::word_for(test.fault),
+                               counted(count, "time"));
         });
         return count > 0;
     }
@@ -318,9 +316,8 @@ std::uint64_t Conditions::fired(FaultKind kind) const {
 
 std::optional<NodeId> Conditions::leader_found(const HasLeader& test, Key key) const {
     if (!test.among.has_value()) return cluster.leader(cluster.servers());
-    const auto chosen = selection.choose({&*test.among}, key);
-    if (std::holds_alternative<Unmatched>(chosen)) return std::nullopt;
-    return cluster.leader(std::get<0>(chosen).front());
+    const auto among = selection.choose(*test.among, key);
+    return among ? cluster.leader(*among) : std::nullopt;
 }
 
 // Returns each server's role, term, and indexes on one line, so that people see why a run is stuck.
@@ -356,10 +353,10 @@ namespace {
 bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationResult& result) {
     using Ending = kv::OperationResult::Ending;
     if (outcome.kind == Outcome::Kind::any_outcome) return true;
-    if (outcome.kind == Outcome::Kind::any_answer) return result.ending == Ending::answered;
+    if (outcome.kind == Outcome::Kind::any_answer) return result.is_answered();
     if (outcome.kind == Outcome::Kind::refused) return result.ending == Ending::refused;
     if (outcome.kind == Outcome::Kind::timeout) return result.ending == Ending::timed_out;
-    if (result.ending != Ending::answered) return false;
+    if (!result.is_answered()) return false;
     const bool is_get = kind == OperationKind::get;
     const bool is_done = result.response.outcome == kv::Outcome::ok;
     if (outcome.kind == Outcome::Kind::value)

@@ -33,8 +33,8 @@ struct Evaluation {
     // Returns the nodes of each selector, or nothing if one of them matches no node.
     std::vector<NodeSet> choose(const std::vector<const Selector*>& selectors) {
         auto chosen = conditions.selection.choose(selectors, key);
-        if (auto* nodes = std::get_if<0>(&chosen)) return std::move(*nodes);
-        saw([&] { return "there was no " + std::get<Unmatched>(chosen).wanted; });
+        if (chosen) return std::move(*chosen);
+        saw([&] { return "there was no " + chosen.error().wanted; });
         return {};
     }
 
@@ -45,32 +45,23 @@ struct Evaluation {
         const std::vector<NodeSet> chosen = choose({&who});
         if (chosen.empty()) return false;
         saw([&] { return describe_each(chosen.front(), predicate_of); });
-        if (is_any(who)) {
-            for (const NodeId id : chosen.front())
-                if (test(id)) return true;
-            return false;
-        }
-        for (const NodeId id : chosen.front())
-            if (!test(id)) return false;
-        return true;
+        return is_any(who) ? chosen.front().any_of(test) : chosen.front().all_of(test);
     }
 
     // Sets the answer if `never` would pass vacuously, because `who` matches no node, or too few of
     // its nodes are up.
     void needs(const Selector& who, Running running) {
         if (question != Question::missing_for_never) return;
-        const auto chosen = conditions.selection.choose({&who}, key);
-        if (const auto* none = std::get_if<Unmatched>(&chosen)) {
-            answer = "there was " + none->sentence;
+        const auto nodes = conditions.selection.choose(who, key);
+        if (!nodes) {
+            answer = "there was " + nodes.error().sentence;
             return;
         }
-        // choose() returns one set for each selector, and it was given one.
-        const NodeSet nodes = std::get<0>(chosen).front();
-        const NodeSet down = nodes - conditions.cluster.up();
+        const NodeSet down = *nodes - conditions.cluster.up();
         if (down.is_empty() || running == Running::none) return;
         // One node that is down can keep a condition about all nodes false. After `any`, or if not
         // all have to run, the check is only vacuous when every node is down.
-        if ((running == Running::all && !is_any(who)) || down == nodes)
+        if ((running == Running::all && !is_any(who)) || down == *nodes)
             answer =
                 fmt::format("{} {} down at {}", names_of(down), down.size() == 1 ? "was" : "were",
                             to_text(conditions.cluster.world().now()));

@@ -12,29 +12,19 @@ namespace whitewater::scenarios {
 // Returns a clause such as "n2 has term 3, and n1 n3 have term 4". Nodes with the same predicate
 // are named together.
 std::string describe_each(NodeSet nodes, const std::function<NodePredicate(NodeId)>& predicate_of) {
-    std::vector<std::pair<NodePredicate, NodeSet>> groups;
-    for (const NodeId id : nodes) {
-        const NodePredicate predicate = predicate_of(id);
-        std::size_t i = 0;
-        while (i < groups.size() && !(groups[i].first == predicate)) ++i;
-        if (i == groups.size()) groups.push_back({predicate, {}});
-        groups[i].second.insert(id);
-    }
     std::string text;
-    for (std::size_t i = 0; i < groups.size(); ++i) {
-        const auto& [predicate, group] = groups[i];
-        const bool is_last = i + 1 == groups.size();
-        if (i > 0) text += is_last ? ", and " : ", ";
-        text += fmt::format("{} {}", names_of(group),
-                            group.size() == 1 ? predicate.one : predicate.several);
+    while (!nodes.is_empty()) {
+        const NodePredicate predicate = predicate_of(nodes.lowest());
+        const NodeSet group = nodes.where([&](NodeId id) { return predicate_of(id) == predicate; });
+        nodes = nodes - group;
+        if (!text.empty()) text += nodes.is_empty() ? ", and " : ", ";
+        text += names_of(group) + " " + (group.size() == 1 ? predicate.one : predicate.several);
     }
     return text;
 }
 
 std::string describe_leaders(const kv::Cluster& cluster) {
-    NodeSet leaders;
-    for (const NodeId id : cluster.servers())
-        if (cluster.is_leader(id)) leaders.insert(id);
+    const NodeSet leaders = cluster.servers() & cluster.seen().leaders;
     if (leaders.is_empty()) return "no running node believes that it leads";
     return describe_each(leaders, [](NodeId) {
         return NodePredicate{"believes that it leads", "believe that they lead"};
@@ -54,9 +44,8 @@ std::string convergence(const kv::Cluster& cluster) {
     const kv::ServerView& leader = cluster.view(*cluster.leader(cluster.servers()));
     using View = kv::ServerView;
     const auto differs = [&](auto field) {
-        for (const NodeId id : converging_members(cluster))
-            if (cluster.view(id).*field != leader.*field) return true;
-        return false;
+        return converging_members(cluster).any_of(
+            [&](NodeId id) { return cluster.view(id).*field != leader.*field; });
     };
     const auto compared = [&cluster](const char* format, auto field) {
         return describe_each(converging_members(cluster), [&](NodeId id) {

@@ -105,8 +105,6 @@ bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key
 }
 
 const char* Administrator::take_snapshot(NodeId id) {
-    if (!cluster_.view(id).is_up) return "is down";
-    if (cluster_.world().is_paused(id)) return "is paused";
     if (cluster_.view(id).applied == raft::Index{}) return "has applied nothing";
     announce({Kind::snapshot, NodeSet::of(id)}, cluster_);
     cluster_.take_snapshot(id);
@@ -118,11 +116,12 @@ const char* Administrator::operate(NodeId id, const std::string& name,
                                    std::optional<std::uint64_t> seed, Key key) {
     if (!cluster_.view(id).is_up) return "is down";
     if (cluster_.world().is_paused(id)) return "is paused";
+    if (name.empty()) return take_snapshot(id);
     if (!lacking_.contains(Feature::own_raft))
         return "runs Whitewater's own Raft, which declares no operations";
     if (!seed) seed = uniform(key.with("operation").with(id.value), 1, 999);
     cluster_.emitter().emit_request(print_operation(name, name_of(id), seed),
-                                    kv::RequestKind::operation, NodeSet::of(id));
+                                    kv::RequestKind::operation, Configuration(NodeSet::of(id)));
     cluster_.ask(id, raft::Operate{as_bytes(name), Key(*seed).with(name).bits()});
     return nullptr;
 }

@@ -45,10 +45,8 @@ class Administrator : public sim::Actor {
     // Draws a request that makes sense now, and submits it. Returns true if a leader got one.
     // Those of `learners` that it doesn't draw as voters become learners.
     bool submit_random(ChaosRequest::Kind kind, Duration lasting, Key key, NodeSet learners = {});
-    // Takes a snapshot and returns null, or says why that is impossible: "is down".
-    const char* take_snapshot(NodeId id);
-    // Does the same for an operation that the adapter has declared. Without a seed, `key` gives
-    // one.
+    // Does an operation that the adapter has declared or, if `name` is empty, takes a snapshot.
+    // Returns null, or says why that is impossible: "is down". Without a seed, `key` gives one.
     const char* operate(NodeId id, const std::string& name, std::optional<std::uint64_t> seed,
                         Key key);
 
@@ -78,6 +76,7 @@ class Administrator : public sim::Actor {
         int lost_elections = 0;                   // that earlier tries began
     };
 
+    const char* take_snapshot(NodeId id);
     void work();
     bool advance(Job& job);
     void ask_leaders(Job& job);

@@ -80,9 +80,7 @@ struct Translator {
             const sim::ChaosDraw draw{on.cluster.world(), on.cluster.servers(), key};
             bool has_effect = false;
             for (const NodeId id : draw.draw_nodes(who))
-                has_effect |=
-                    (name.empty() ? on.administrator.take_snapshot(id)
-                                  : on.administrator.operate(id, name, {}, key)) == nullptr;
+                has_effect |= on.administrator.operate(id, name, {}, key) == nullptr;
             return has_effect;
         };
     }
@@ -93,9 +91,7 @@ struct Translator {
     // Finds nobody if nothing matches.
     sim::Resolver resolver(const Selector& selector) const {
         return [&selection = targets.injector.selection(), &selector](Key key) {
-            const auto chosen = selection.choose({&selector}, key);
-            const bool matched = !std::holds_alternative<Unmatched>(chosen);
-            return matched ? std::get<0>(chosen).front() : NodeSet();
+            return selection.choose(selector, key).value_or(NodeSet());
         };
     }
 };

@@ -84,10 +84,8 @@ Time Campaign::wakes_at() const {
 }
 
 NodeSet Campaign::in_later_terms() const {
-    NodeSet later;
-    for (const NodeId id : others())
-        if (cluster_.view(id).term > cluster_.view(candidate_).term) later.insert(id);
-    return later;
+    const raft::Term own = cluster_.view(candidate_).term;
+    return others().where([&](NodeId id) { return cluster_.view(id).term > own; });
 }
 
 // A node in a later term would depose the candidate as soon as the two can talk. If the others have
@@ -129,23 +127,15 @@ bool Campaign::is_outrun() const {
 
 // Returns the running nodes that can exchange messages with the candidate, and the candidate.
 NodeSet Campaign::reachable() const {
-    const sim::World& world = cluster_.world();
-    NodeSet reached = NodeSet::of(candidate_);
-    for (const NodeId id : (others() & cluster_.membership().used_by(candidate_).members())) {
-        const bool runs = cluster_.view(id).is_up && !world.is_paused(id);
-        if (runs && world.is_connected(candidate_, id) && world.is_connected(id, candidate_))
-            reached.insert(id);
-    }
-    return reached;
+    const NodeSet members = cluster_.membership().used_by(candidate_).members();
+    return (cluster_.reached_by(candidate_) & members) | NodeSet::of(candidate_);
 }
 
 // Returns those whose logs are more up to date than the candidate's, so they don't vote for it.
 NodeSet Campaign::ahead_among(NodeSet voters) const {
-    NodeSet ahead;
     const raft::EntryId own = cluster_.view(candidate_).last_entry();
-    for (const NodeId id : voters)
-        if (!raft::is_up_to_date(own, cluster_.view(id).last_entry())) ahead.insert(id);
-    return ahead;
+    return voters.where(
+        [&](NodeId id) { return !raft::is_up_to_date(own, cluster_.view(id).last_entry()); });
 }
 
 // Returns true if a majority can be reached, but too many of its members have better logs.
@@ -226,7 +216,7 @@ void Campaign::expire_election_timeout() {
         next_try_ = now + tick_pause;
         return step_clock();
     }
-    const bool stands = role_ == raft::Role::pre_candidate || role_ == raft::Role::candidate;
+    const bool stands = kv::is_campaigning(role_);
     if (stands && now < since_ + pause_) {
         next_try_ = since_ + pause_;
         return;
@@ -280,12 +270,9 @@ std::string Campaign::obstacle() const {
 
 // Returns "its log ends at entry 3 (term 1), n1's and n2's at entry 5 (term 1)".
 std::string Campaign::log_ends(NodeSet ahead) const {
-    const auto place = [](raft::EntryId last) {
-        return fmt::format("at entry {} (term {})", last.index.value, last.term);
-    };
     const raft::EntryId own = cluster_.view(candidate_).last_entry();
     std::string text =
-        own.index == raft::Index{} ? "its log is empty" : "its log ends " + place(own);
+        own.index == raft::Index{} ? "its log is empty" : "its log ends at " + kv::name(own);
     while (!ahead.is_empty()) {
         const raft::EntryId last = cluster_.view(ahead.lowest()).last_entry();
         std::vector<std::string> owners;
@@ -294,8 +281,8 @@ std::string Campaign::log_ends(NodeSet ahead) const {
             owners.push_back(name_of(id) + "'s");
             ahead.erase(id);
         }
-        text += fmt::format(", {}{} {}", kv::joined(owners),
-                            own.index == raft::Index{} ? " ends" : "", place(last));
+        text += fmt::format(", {}{} at {}", kv::joined(owners),
+                            own.index == raft::Index{} ? " ends" : "", kv::name(last));
     }
     return text;
 }

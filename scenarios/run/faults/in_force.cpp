@@ -51,14 +51,9 @@ std::string listed_words(const ListedFault& listed) {
 
 }  // namespace
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
-void FaultsInForce::note(const FaultStep&, std::vector<NodeSet>, const Step& step) {
+void FaultsInForce::note(const Step& step) {
     const sim::World& world = cluster_.world();
     steps_[world.current_cause()] = {&step, world.now(), world.messages_in_flight() > 0};
-}
-
-void FaultsInForce::note(const Chaos&, const Step& step) {
-    steps_[cluster_.world().current_cause()] = {&step, cluster_.world().now()};
 }
 
 // Returns a clause such as ", with 'isolate n1' (line 12, since 1.204s) in force" for the message

@@ -15,10 +15,9 @@ class FaultsInForce {
     // `cluster` and the steps must outlive this object.
     explicit FaultsInForce(const kv::Cluster& cluster) : cluster_(cluster) {}
 
-    // These remember the step that injects a fault. Call them while the step's event is the world's
-    // current cause.
-    void note(const FaultStep& fault, std::vector<NodeSet> nodes, const Step& step);
-    void note(const Chaos& chaos, const Step& step);
+    // Remembers a step that injects faults. Call it while the step's event is the world's current
+    // cause.
+    void note(const Step& step);
 
     // Returns ", with 'isolate n1' (line 12, since 1.204s) in force", or "" if no fault is.
     std::string clause() const;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <expected>
 #include <set>
 #include <utility>
 #include <variant>
@@ -17,7 +18,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-using Plan = std::variant<std::vector<sim::Fault>, Unmatched>;
+using Plan = std::expected<std::vector<sim::Fault>, Unmatched>;
 
 // Returns what is wrong if the fault makes no sense for this node now, or null.
 const char* objection(const FaultStep& step, const sim::World& world, NodeId id) {
@@ -79,10 +80,8 @@ FaultRow::IfIdle result_if_idle(const sim::Fault& fault, const sim::World& world
     if (of_row != FaultRow::IfIdle::warning) return of_row;
     bool can_act = true;
     if (const auto* links = std::get_if<sim::OnLinks>(&fault)) can_act = !changes_nothing(*links);
-    if (const auto* machines = std::get_if<sim::OnMachines>(&fault)) {
-        can_act = false;
-        for (const NodeId id : machines->nodes) can_act |= world.would_affect(id, machines->fault);
-    }
+    if (const auto* on = std::get_if<sim::OnMachines>(&fault))
+        can_act = on->nodes.any_of([&](NodeId id) { return world.would_affect(id, on->fault); });
     return can_act ? FaultRow::IfIdle::warning : FaultRow::IfIdle::vacuous;
 }
 
@@ -118,8 +117,9 @@ struct Injector::Planner {
             if (problem == nullptr) continue;
             nodes.erase(id);
             if (!may_be_idle || nodes.is_empty())
-                return Unmatched{on.who.at, fmt::format("{} {} at {}", name_of(id), problem,
-                                                        to_text(world.now()))};
+                return std::unexpected(Unmatched{
+                    on.who.at,
+                    fmt::format("{} {} at {}", name_of(id), problem, to_text(world.now()))});
         }
         const auto* crash = std::get_if<Crash>(&on.fault);
         if (crash == nullptr || !crash->at) return one(sim::OnMachines{nodes, on.fault});
@@ -205,20 +205,19 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
                                            Key key) {
     const bool is_precaution = fault.is_precaution;
     Plan plan = std::visit(Planner{cluster_, fault, nodes, key, may_be_idle(fault)}, fault.fault);
-    if (const auto* unmatched = std::get_if<Unmatched>(&plan)) {
-        if (may_be_idle(fault)) return std::nullopt;
-        return *unmatched;
-    }
+    if (!plan) return may_be_idle(fault) ? std::nullopt : std::optional(plan.error());
     const std::optional<FaultKind> kind = fault_kind(fault);
     if (kind && is_inert(*kind)) {
-        if (!is_precaution) counts_.withheld(*kind, step.text, step.at);
+        if (!is_precaution)
+            counts_.injected(
+                {*kind, 0, step.text, step.at, "faults of this kind are switched off"});
         return std::nullopt;
     }
-    if (!std::get<0>(plan).empty() && reaches_inert_fault())
-        for (sim::Fault& planned : std::get<0>(plan)) disarm(planned);
+    if (!plan->empty() && reaches_inert_fault())
+        for (sim::Fault& planned : *plan) disarm(planned);
     sim::World& world = cluster_.world();
     bool is_needless = !kind;  // only `heal` and `release` have no kind
-    for (const sim::Fault& planned : std::get<0>(plan)) {
+    for (const sim::Fault& planned : *plan) {
         std::string reason = is_precaution ? "" : reason_if_idle(planned, world);
         const FaultRow::IfIdle if_idle = result_if_idle(planned, world);
         const std::uint64_t ordinal = world.inject(planned, fault.lasting);
@@ -232,8 +231,7 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
     }
     if (is_needless && !is_precaution)
         counts_.needless(fmt::format("'{}' had no effect at {}: {}", step.text,
-                                     to_text(world.now()),
-                                     sim::row_of(std::get<0>(plan).front()).why_idle));
+                                     to_text(world.now()), sim::row_of(plan->front()).why_idle));
     return std::nullopt;
 }
 
@@ -274,10 +272,6 @@ std::optional<FaultKind> fault_kind(std::string_view text) {
     return value_for<FaultKind>(word);
 }
 
-void FaultCounts::withheld(FaultKind kind, const std::string& step, Spot at) {
-    steps_.push_back({kind, 0, step, at, "faults of this kind are switched off", false});
-}
-
 std::uint64_t FaultCounts::fired(FaultKind kind) const {
     std::uint64_t total = 0;
     for (const Injected& fault : steps_)
@@ -288,7 +282,7 @@ std::uint64_t FaultCounts::fired(FaultKind kind) const {
 
 // A step may inject several faults, such as one for each kind of message or for each round of a
 // `repeat` block. It fired if any of them did.
-std::vector<FaultCounts::Idle> FaultCounts::never_fired() const {
+std::vector<FaultCounts::Injected> FaultCounts::never_fired() const {
     const auto step_of = [](const Injected& fault) {
         return std::pair(fault.at.line, std::string_view(fault.step));
     };
@@ -296,15 +290,14 @@ std::vector<FaultCounts::Idle> FaultCounts::never_fired() const {
     for (const Injected& fault : steps_)
         if (fault.ordinal != 0 && cluster_.world().fired(fault.ordinal) > 0)
             done.insert(step_of(fault));
-    std::vector<Idle> idle;
+    std::vector<Injected> idle;
     // Say `pause n1` finds n1 down in one round, and meets no message in the next. It was injected
     // once, so the step is idle for the second reason.
     for (const bool is_mild : {true, false})
         for (const Injected& fault : steps_) {
             if (fault.is_precaution || (fault.if_idle != FaultRow::IfIdle::vacuous) != is_mild)
                 continue;
-            if (done.insert(step_of(fault)).second)
-                idle.push_back({fault.step, fault.at, fault.reason, fault.if_idle});
+            if (done.insert(step_of(fault)).second) idle.push_back(fault);
         }
     return idle;
 }

@@ -38,21 +38,13 @@ class FaultCounts {
         bool ends_its_kind = false;  // such as `resume`, which is no pause that took effect
     };
     void injected(Injected fault) { steps_.push_back(std::move(fault)); }
-    // Records a step that did nothing because its kind of fault is inert.
-    void withheld(FaultKind kind, const std::string& step, Spot at);
     // Records a `heal` or `release` that had nothing to end, as a sentence.
     void needless(std::string sentence) { needless_.push_back(std::move(sentence)); }
     const std::vector<std::string>& needless() const { return needless_; }
     std::uint64_t fired(FaultKind kind) const;
 
-    struct Idle {
-        std::string step;
-        Spot at;
-        std::string reason;
-        FaultRow::IfIdle if_idle = FaultRow::IfIdle::vacuous;
-    };
     // Returns the steps that never had an effect but should have.
-    std::vector<Idle> never_fired() const;
+    std::vector<Injected> never_fired() const;
 
   private:
     const kv::Cluster& cluster_;

@@ -6,6 +6,7 @@
 #include "kv/cluster/convergence.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/faults/elect.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 
@@ -34,8 +35,7 @@ class EachVoter final : public ServiceCheck {
         if (probe_.take_success()) next_voter();
         if (voter_ == nobody) return true;
         const Time now = cluster_.world().now();
-        const raft::Role role = cluster_.view(voter_).role;
-        was_candidate_ |= role == raft::Role::pre_candidate || role == raft::Role::candidate;
+        was_candidate_ |= kv::is_campaigning(cluster_.view(voter_).role);
         // A Campaign holds the other servers back, so that this voter can win.
         if (campaign_) {
             if (campaign_->advance()) campaign_.reset();
@@ -47,7 +47,7 @@ class EachVoter final : public ServiceCheck {
             term_before_campaign_ = cluster_.view(voter_).term;
         }
         if (now < (campaign_ ? campaign_->deadline() : limit_->deadline())) return false;
-        failure = found_now(finding(), cluster_.world());
+        failure = finding();
         return true;
     }
 
@@ -91,11 +91,9 @@ class EachVoter final : public ServiceCheck {
         const std::string problem =
             is_elected ? fmt::format("was elected, but had served no {}", unserved)
                        : "had not become the leader, although the others were held back for it";
-        Finding stall = make_finding(
-            Verdict::liveness, is_elected ? "recovery.cannot_serve" : "recovery.cannot_lead",
-            fmt::format("the cluster had recovered, but by {}, the voter {} {}: {}",
-                        to_text(cluster_.world().now()), name_of(voter_), problem,
-                        describe(cluster_)));
+        const char* id = is_elected ? "recovery.cannot_serve" : "recovery.cannot_lead";
+        Finding stall =
+            relapse_finding(id, "the voter " + name_of(voter_) + " " + problem, cluster_);
         stall.servers = {voter_};
         stall.facts = {{raft::FindingFact::needs_vote_of_leader, needs_vote_of_leader()},
                        {raft::FindingFact::members_changed,
@@ -146,7 +144,7 @@ class EachMember final : public ServiceCheck {
         // Once all members were asked, wait for convergence, which the next check needs.
         if (waiting_.is_empty()) return is_late || is_converged(cluster_);
         if (is_late)
-            failure = found_now(no_answer_finding(), cluster_.world());
+            failure = no_answer_finding();
         else
             ask();
         return is_late;
@@ -183,8 +181,8 @@ class EachMember final : public ServiceCheck {
     // Sends the present member a read or, once it has answered that, a write.
     void ask() {
         kv::Task task;
-        task.op = {Key(cluster_.settings().seed).with("each member").with(++operations_).bits() |
-                   1};
+        task.op =
+            kv::operation_id(Key(cluster_.settings().seed).with("each member").with(++operations_));
         task.request = has_read_ ? kv::Request::put("closing", fmt::format("member{}", operations_))
                                  : kv::Request::get("closing");
         task.via = waiting_.lowest();
@@ -193,7 +191,7 @@ class EachMember final : public ServiceCheck {
         task.has_long_pauses = true;
         task.done = [this](const kv::OperationResult& result) { take(result); };
         is_open_ = true;
-        cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
+        cluster_.submit(client_ordinal(cluster_.clients().lowest()), std::move(task));
     }
 
     // Notes the outcome of a request. A refusal counts as an answer, and only a timeout is
@@ -208,12 +206,10 @@ class EachMember final : public ServiceCheck {
 
     Finding no_answer_finding() const {
         const NodeId member = waiting_.lowest();
-        Finding finding =
-            make_finding(Verdict::liveness, "recovery.unanswered_request",
-                         fmt::format("the cluster had recovered, but by {}, the member {} had "
-                                     "neither answered nor refused any of {} {}: {}",
-                                     to_text(cluster_.world().now()), name_of(member), misses_,
-                                     has_read_ ? "writes" : "reads", describe(cluster_)));
+        const std::string problem =
+            fmt::format("the member {} had neither answered nor refused any of {} {}",
+                        name_of(member), misses_, has_read_ ? "writes" : "reads");
+        Finding finding = relapse_finding("recovery.unanswered_request", problem, cluster_);
         finding.servers = {member};
         const bool may_ask_again = leader_changes_ + 1 < most_leaders;
         finding.facts = {{raft::FindingFact::leader_changed,

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/chaos/draw.hpp"
@@ -53,7 +54,7 @@ class LastingFault final : public ServiceCheck {
         const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
         if (leader && now >= asked_since_) probe_.ask(*leader);
         if (now < deadline()) return false;
-        failure = found_now(outage(), cluster_.world());
+        failure = outage();
         return true;
     }
 
@@ -143,13 +144,11 @@ class LastingFault final : public ServiceCheck {
     }
 
     Finding outage() const {
-        Finding finding = make_finding(
-            Verdict::liveness, outage_id(),
-            fmt::format(
-                "no {} was served from {} to {}, while {}. {} formed a healthy majority: {}",
-                probe_.has_written() ? "read" : "write", to_text(asked_since_),
-                to_text(cluster_.world().now()), fmt::join(faults_, " and "), list_of(healthy_),
-                describe(cluster_)));
+        const std::string problem = fmt::format(
+            "no {} was served from {} to {}, while {}. {} formed a healthy majority",
+            probe_.has_written() ? "read" : "write", to_text(asked_since_),
+            to_text(cluster_.world().now()), fmt::join(faults_, " and "), list_of(healthy_));
+        Finding finding = stall_finding(outage_id(), problem, cluster_);
         finding.facts = {
             {raft::FindingFact::members_changed, !cluster_.membership().is_met_by(healthy_)}};
         for (const NodeId id : others_) finding.servers.push_back(id);

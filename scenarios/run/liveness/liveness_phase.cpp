@@ -75,9 +75,8 @@ bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
         const raft::Configuration& used = cluster.membership().used_by(id);
         // A server grants its vote only to a candidate whose log is at least as up to date
         // (§3.6.1).
-        NodeSet supporters;
-        for (const NodeId other : cluster.up())
-            if (end_at(other) <= end_at(id)) supporters.insert(other);
+        const NodeSet supporters =
+            cluster.up().where([&](NodeId other) { return end_at(other) <= end_at(id); });
         if (!used.voters().contains(id))
             non_voter_has_best_log |= supporters == cluster.up();
         else if (used.is_met_by(supporters))
@@ -105,9 +104,8 @@ bool must_recover(NodeSet core, const kv::Cluster& cluster) {
     const kv::Membership& membership = cluster.membership();
     if (!membership.is_met_by(core)) return false;
     if (!applies_changes_late(cluster)) return true;
-    for (const NodeId id : core)
-        if (!membership.is_quorum_in(membership.used_by(id), core)) return false;
-    return true;
+    return core.all_of(
+        [&](NodeId id) { return membership.is_quorum_in(membership.used_by(id), core); });
 }
 
 // Adds random servers with intact disks to `core`, until it must recover. Adds none that it could
@@ -137,22 +135,20 @@ raft::Facts facts_of_stall(const kv::Cluster& cluster) {
         {raft::FindingFact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)}};
 }
 
-// NOLINTNEXTLINE(readability-function-size): programs call it with the first four
 LivenessPhase::LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
-                             std::uint64_t seed, Patience patience, Clients clients)
+                             Patience patience)
     : cluster_(cluster),
       administrator_(administrator),
       has_pre_vote_(setup.raft.pre_vote),
       is_slow_(longest_latency(setup) * 2 + with_saves_of(cluster, setup).disk.sync.max >=
                setup.raft.election.min),
       term_before_(highest_term(cluster)),
-      core_key_(Key(seed).with("closing core")),
+      core_key_(Key(cluster.settings().seed).with("closing core")),
       began_(cluster.world().now()),
       limit_(setup, cluster, patience),
-      clients_(cluster, seed, std::min(setup.timeout, limit_.usual() / 8), patience) {
+      clients_(cluster, std::min(setup.timeout, limit_.usual() / 8), patience) {
     prepare(setup);
     limit_.extend("open_requests", administrator.open_requests(), "requests were still open");
-    if (clients == Clients::start) start_clients();
 }
 
 void LivenessPhase::start_clients() {
@@ -175,7 +171,7 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
         relaxed.push_back({"recovery.removed_server",
                            fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
                            "without PreVote, a removed server can disrupt every leader"});
-    for (Exemption& extension : limit_.exemptions()) relaxed.push_back(std::move(extension));
+    relaxed.append_range(limit_.exemptions());
     return relaxed;
 }
 
@@ -302,11 +298,10 @@ bool LivenessPhase::is_over() const {
 NodeSet LivenessPhase::lagging_behind(NodeId leader) const {
     const raft::EntryId last = cluster_.view(leader).last_entry();
     const NodeSet excused = stopped_ | cluster_.departed() | cluster_.world().damaged_machines();
-    NodeSet lagging;
-    for (const NodeId id : (cluster_.membership().used_by(leader).members() & required_) - excused)
-        if (!cluster_.view(id).is_up || cluster_.view(id).term_at(last.index) != last.term)
-            lagging.insert(id);
-    return lagging;
+    const NodeSet members = (cluster_.membership().used_by(leader).members() & required_) - excused;
+    return members.where([&](NodeId id) {
+        return !cluster_.view(id).is_up || cluster_.view(id).term_at(last.index) != last.term;
+    });
 }
 
 // The last step asks to add n4, and all present members have the leader's log. n4 counts only once
@@ -330,14 +325,13 @@ std::optional<Finding> LivenessPhase::idle_failure() const {
         leader ? fmt::format("the leader {} had not replicated its entry {} to {}",
                              name_of(*leader), cluster_.view(*leader).last.value, list_of(lagging))
                : "the cluster had not elected a leader";
-    Finding finding =
-        make_finding(Verdict::liveness, "recovery.idle_stall",
-                     fmt::format("{}, but by {} {}, and it did so only after a client wrote: {}",
-                                 healing_words(began_, cluster_), to_text(deadline()), problem,
-                                 describe(cluster_)));
+    const std::string sentence =
+        fmt::format("{}, but by {} {}, and it did so only after a client wrote",
+                    healing_words(began_, cluster_), to_text(deadline()), problem);
+    Finding finding = stall_finding("recovery.idle_stall", sentence, cluster_);
     for (const NodeId id : lagging) finding.servers.push_back(id);
     finding.facts = facts_of_stall(cluster_) | facts_of_elections();
-    return found_now(std::move(finding), cluster_.world());
+    return finding;
 }
 
 raft::Facts LivenessPhase::facts_of_elections() const {
@@ -378,6 +372,17 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
             by + " the cluster had not converged because " + convergence(cluster_)};
 }
 
+Finding stall_finding(std::string id, const std::string& problem, kv::Cluster& cluster) {
+    const std::string sentence = problem + ": " + describe(cluster);
+    return found_now(make_finding(Verdict::liveness, std::move(id), sentence), cluster.world());
+}
+
+Finding relapse_finding(std::string id, const std::string& problem, kv::Cluster& cluster) {
+    const std::string now = to_text(cluster.world().now());
+    return stall_finding(std::move(id), "the cluster had recovered, but by " + now + ", " + problem,
+                         cluster);
+}
+
 std::string healing_words(Time healed, const kv::Cluster& cluster) {
     const NodeSet down = cluster.servers() - cluster.up();
     const bool is_lossy = cluster.world().network_effects().lost > 0;
@@ -391,9 +396,8 @@ std::string healing_words(Time healed, const kv::Cluster& cluster) {
 // judge's table decides whether they do.
 Finding LivenessPhase::failure() const {
     const auto [variant, problem] = what_is_missing();
-    Finding finding = make_finding(Verdict::liveness, fmt::format("recovery.{}", variant),
-                                   fmt::format("{}, but {}: {}", healing_words(began_, cluster_),
-                                               problem, describe(cluster_)));
+    Finding finding = stall_finding(fmt::format("recovery.{}", variant),
+                                    healing_words(began_, cluster_) + ", but " + problem, cluster_);
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
     // The cluster must serve clients even if the guest doesn't report its members. Unknown members
     // can only excuse what comes later, such as convergence.
@@ -403,7 +407,7 @@ Finding LivenessPhase::failure() const {
     if (missing_members().is_empty())
         finding.facts = facts_of_stall(cluster_) | facts_of_elections() |
                         raft::Facts{{raft::FindingFact::members_unknown, needs_members}};
-    return found_now(std::move(finding), cluster_.world());
+    return finding;
 }
 
 }  // namespace whitewater::scenarios

@@ -28,14 +28,11 @@ namespace whitewater::scenarios {
 // the phase demands less than that, the result says so.
 class LivenessPhase {
   public:
-    enum class Clients : std::uint8_t { start, wait };
-
     // Starts the phase. The outcome of operations that are still open becomes unknown. `cluster`
     // must outlive this object. REQUIRES: a majority of the servers have intact disks.
     LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
-                  std::uint64_t seed, Patience patience = Patience::usual,
-                  Clients clients = Clients::start);
-    // Starts the clients and restarts the time limit. With Clients::wait, call it before tend().
+                  Patience patience);
+    // Starts the clients and restarts the time limit. Call it before tend().
     void start_clients();
 
     // These two are for `liveness idle`, before start_clients().
@@ -87,6 +84,11 @@ class LivenessPhase {
     NodeSet ever_stopped_;
     std::vector<Exemption> exemptions_;
 };
+
+// Returns a liveness finding as of now. Its sentence is `problem`, and the state of each server.
+Finding stall_finding(std::string id, const std::string& problem, kv::Cluster& cluster);
+// Does the same for a cluster that had already recovered.
+Finding relapse_finding(std::string id, const std::string& problem, kv::Cluster& cluster);
 
 // Returns "all faults were healed by 2s". `liveness core`, a lost disk, or a removal may leave a
 // server down, and `network loss` goes on. In these cases, it says so.

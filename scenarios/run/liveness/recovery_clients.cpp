@@ -20,12 +20,8 @@ void fit_to_limit(Duration usual, kv::Task& task) {
 
 }  // namespace
 
-RecoveryClients::RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout,
-                                 Patience patience)
-    : cluster_(cluster), seed_(seed), read_timeout_(read_timeout), patience_(patience) {}
-
 void RecoveryClients::start() {
-    for (const NodeId id : cluster_.clients()) workers_.push_back({id.value - client(0).value});
+    for (const NodeId id : cluster_.clients()) workers_.push_back({client_ordinal(id)});
     if (workers_.empty()) workers_.push_back({cluster_.add_probe_client()});
     // With a short expiry, clients that write at the same time end each other's sessions.
     const std::uint64_t expiry = cluster_.settings().session_expiry;
@@ -41,22 +37,18 @@ void RecoveryClients::start() {
 void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
     has_read_first_ = false;
     kv::Task task;
-    task.op = {Key(seed_).with("first read").with(attempt).bits() | 1};  // an ID is never 0
+    task.op = kv::operation_id(key_.with("first read").with(attempt));
     task.request = kv::Request::get("closing");
     task.timeout = read_timeout_;
     // patience_of() takes a worker, so this passes a temporary one with the number of attempts.
     task.patience = patience_of({.attempt = attempt + 1});
     task.has_long_pauses = true;
     task.done = [this, &worker, attempt](const kv::OperationResult& result) {
-        has_read_first_ = result.ending == kv::OperationResult::Ending::answered;
+        has_read_first_ = result.is_answered();
         if (!has_read_first_) return read_first(worker, attempt + 1);
         for (Worker& writer : workers_) write(writer);
     };
     cluster_.submit(worker.ordinal, std::move(task));
-}
-
-void RecoveryClients::write_again() {
-    write(workers_.front());
 }
 
 void RecoveryClients::watch_commits() {
@@ -136,9 +128,9 @@ void RecoveryClients::write(Worker& worker) {
 // write.
 void RecoveryClients::submit(Worker& worker, kv::Request request) {
     const bool is_read = request.kind == kv::OperationKind::get;
-    const Key key = is_read ? Key(seed_).with("closing read") : Key(seed_).with("closing write");
+    const Key key = is_read ? key_.with("closing read") : key_.with("closing write");
     kv::Task task;
-    task.op = {key.with(worker.ordinal).with(worker.attempt).bits() | 1};  // an ID is never 0
+    task.op = kv::operation_id(key.with(worker.ordinal).with(worker.attempt));
     task.request = std::move(request);
     if (is_read) task.timeout = read_timeout_;
     task.patience = std::max(patience_of(worker), worker.restraint);
@@ -146,7 +138,7 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     if (relief_) fit_to_limit(relief_->usual, task);
     if (hurry_) fit_to_limit(*hurry_, task);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
-        if (result.ending != kv::OperationResult::Ending::answered) {
+        if (!result.is_answered()) {
             // Each retry adds to the leader's backlog, so this client waits twice as long next
             // time.
             if (is_overloaded())

@@ -16,13 +16,13 @@ class RecoveryClients {
   public:
     // Adds a client if there is none. A read counts as failed after `read_timeout`. `cluster` must
     // outlive this object.
-    RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout,
-                    Patience patience);
+    RecoveryClients(kv::Cluster& cluster, Duration read_timeout, Patience patience)
+        : cluster_(cluster), read_timeout_(read_timeout), patience_(patience) {}
     RecoveryClients(const RecoveryClients&) = delete;
 
     void start();
     // Lets the first client write and read once more. REQUIRES: are_done().
-    void write_again();
+    void write_again() { write(workers_.front()); }
     // Notes when the cluster has last committed an entry. Call it after each event.
     void watch_commits();
     // Returns true if the clients themselves may be why the cluster has missed its deadline. They
@@ -70,7 +70,7 @@ class RecoveryClients {
     std::int64_t patience_of(const Worker& worker) const;
 
     kv::Cluster& cluster_;
-    std::uint64_t seed_;
+    Key key_{cluster_.settings().seed};
     Duration read_timeout_;
     Patience patience_;
     std::vector<Worker> workers_;

@@ -33,23 +33,21 @@ bool ServiceProbe::take_success() {
 // and only an answered read counts as a success. The next try waits for one heartbeat interval.
 void ServiceProbe::submit(NodeId server, kv::Request request) {
     kv::Task task;
-    task.op = {key_.with(++operations_).bits() | 1};  // an ID is never 0
+    task.op = kv::operation_id(key_.with(++operations_));
     task.via = server;
     task.timeout = timeout_;
     if (has_failed_) task.attempt = patient_attempt(cluster_.settings());
     task.done = [this, server, kind = request.kind](const kv::OperationResult& result) {
-        const bool is_answered = result.ending == kv::OperationResult::Ending::answered;
-        if (is_answered && kind != kv::OperationKind::get) {
+        if (result.is_answered() && kind != kv::OperationKind::get) {
             has_written_ = true;
             return submit(server, kv::Request::get("closing"));
         }
-        has_read_ = is_answered;
-        has_failed_ |= !is_answered;
+        has_read_ = result.is_answered();
+        has_failed_ |= !result.is_answered();
         next_try_ = cluster_.world().now() + cluster_.settings().raft.heartbeat;
     };
     task.request = std::move(request);
-    const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
-    cluster_.submit(first_client_ordinal, std::move(task));
+    cluster_.submit(client_ordinal(cluster_.clients().lowest()), std::move(task));
 }
 
 }  // namespace whitewater::scenarios

@@ -44,17 +44,16 @@ class ReadBack final : public ServiceCheck {
         kv::Task task;
         task.via = waiting_.lowest();
         const Key run_key = Key(cluster_.settings().seed).with("read back");
-        task.op = {run_key.with(task.via.value).with(*next_).bits() | 1};  // an ID is never 0
+        task.op = kv::operation_id(run_key.with(task.via.value).with(*next_));
         task.request = kv::Request::get(*next_);
         task.timeout = timeout_;
         task.done = [this](const kv::OperationResult& result) {
             is_open_ = false;
             limit_.restart();
-            const bool is_answered = result.ending == kv::OperationResult::Ending::answered;
-            if (is_answered) unread_.erase(*next_);
+            if (result.is_answered()) unread_.erase(*next_);
             // After an answer, the same member gets the next key. After its last key or a failed
             // read, the next member starts with the first key.
-            if (is_answered && ++next_ != keys_.end()) return;
+            if (result.is_answered() && ++next_ != keys_.end()) return;
             waiting_.erase(waiting_.lowest());
             next_ = keys_.begin();
         };
@@ -68,23 +67,19 @@ class ReadBack final : public ServiceCheck {
     bool insist() {
         const std::string& key = *unread_.begin();
         if (cluster_.world().now() >= limit_.deadline()) {
-            failure = found_now(
-                make_finding(Verdict::liveness, "recovery.no_reads",
-                             fmt::format("the cluster had recovered, but by {}, no server had "
-                                         "answered a read of {}: {}",
-                                         to_text(cluster_.world().now()), kv::shortened(key),
-                                         describe(cluster_))),
-                cluster_.world());
+            const std::string problem = "no server had answered a read of " + kv::shortened(key);
+            failure = relapse_finding("recovery.no_reads", problem, cluster_);
             return true;
         }
         kv::Task task;
-        task.op = {Key(cluster_.settings().seed).with("read again").with(++retries_).bits() | 1};
+        task.op =
+            kv::operation_id(Key(cluster_.settings().seed).with("read again").with(++retries_));
         task.request = kv::Request::get(key);
         task.timeout = timeout_;
         task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
         task.done = [this](const kv::OperationResult& result) {
             is_open_ = false;
-            misses_ = result.ending == kv::OperationResult::Ending::answered ? 0 : misses_ + 1;
+            misses_ = result.is_answered() ? 0 : misses_ + 1;
             if (misses_ > 0) return;
             unread_.erase(unread_.begin());
             limit_.restart();
@@ -95,8 +90,7 @@ class ReadBack final : public ServiceCheck {
 
     void submit(kv::Task task) {
         is_open_ = true;
-        const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
-        cluster_.submit(first_client_ordinal, std::move(task));
+        cluster_.submit(client_ordinal(cluster_.clients().lowest()), std::move(task));
     }
 
     kv::Cluster& cluster_;
@@ -142,14 +136,12 @@ class OpenWrite final : public ServiceCheck {
         if (write.term != view.term || view.term_at(write.index) != write.term) return true;
         if (std::max(view.committed, view.applied) >= write.index) return true;
         if (cluster_.world().now() < deadline_) return false;
-        failure = found_now(
-            make_finding(Verdict::liveness, "recovery.uncommitted_write",
-                         fmt::format("{}, but by {}, the leader {} had "
-                                     "not committed the write at index {} of its own term. The "
-                                     "cluster went on only after later writes: {}",
-                                     healing_words(began_, cluster_), to_text(deadline_),
-                                     name_of(*leader), write.index.value, describe(cluster_))),
-            cluster_.world());
+        const std::string problem = fmt::format(
+            "{}, but by {}, the leader {} had not committed the write at index {} of its own term. "
+            "The cluster went on only after later writes",
+            healing_words(began_, cluster_), to_text(deadline_), name_of(*leader),
+            write.index.value);
+        failure = stall_finding("recovery.uncommitted_write", problem, cluster_);
         failure->servers = {*leader};
         failure->entries = {write};
         return true;

@@ -71,22 +71,17 @@ std::optional<Exemption> lost_writes_exemption(const kv::OperationTracker& opera
     if (lost == 0) return std::nullopt;
     return Exemption{
         id_of(ExemptionKind::lost_writes),
-        fmt::format("the loss of at least {} acknowledged write{}", lost, lost == 1 ? "" : "s"),
+        "the loss of at least " + counted(lost, "acknowledged write"),
         "quorum-loss recovery need only keep what the survivor's disk records as committed"};
-}
-
-std::string unobserved_violations(const kv::OperationTracker& operations) {
-    const kv::RealTimeOrderChecker& watch = operations.real_time_order();
-    if (watch.unobserved_violations().empty()) return {};
-    return watch.unobserved_violations().front().sentence +
-           (watch.count() > 1 ? fmt::format(" (and {} more)", watch.count() - 1) : "");
 }
 
 std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
                                             const std::vector<Finding>& others) {
-    const std::string sentence = unobserved_violations(operations);
+    const kv::RealTimeOrderChecker& order = operations.real_time_order();
     const auto is_early = [](const Finding& other) { return other.kind.is_early_warning(); };
-    if (sentence.empty() || !std::ranges::all_of(others, is_early)) return std::nullopt;
+    if (order.count() == 0 || !std::ranges::all_of(others, is_early)) return std::nullopt;
+    std::string sentence = order.unobserved_violations().front().sentence;
+    if (order.count() > 1) sentence += fmt::format(" (and {} more)", order.count() - 1);
     Finding finding =
         make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
     finding.gravity = raft::Gravity::hazard;
@@ -165,10 +160,8 @@ Exemption exemption_for_notice(const raft::Notice& notice) {
 }
 
 bool has_undetectable_loss(const kv::Cluster& cluster) {
-    const auto is_loss = [](const raft::Notice& notice) {
-        return notice.kind == raft::Notice::Kind::undetectable_loss;
-    };
-    return std::ranges::any_of(cluster.seen().notices, is_loss);
+    return std::ranges::contains(cluster.seen().notices, raft::Notice::Kind::undetectable_loss,
+                                 &raft::Notice::kind);
 }
 
 }  // namespace

@@ -25,10 +25,8 @@ struct JudgedHistory {
 JudgedHistory check_history(const kv::OperationTracker& operations,
                             const linearizability::SearchBudget& budget);
 
-// Describes where the store broke real-time order without any client noticing; empty if it didn't.
-std::string unobserved_violations(const kv::OperationTracker& operations);
-
-// Returns that as a finding. If the run has `others` beyond early warnings, it would add nothing.
+// Returns a finding if the store broke real-time order without any client noticing. If the run has
+// `others` beyond early warnings, it would add nothing.
 std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
                                             const std::vector<Finding>& others);
 

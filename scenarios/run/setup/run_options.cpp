@@ -32,24 +32,20 @@ bool RunLimits::is_exceeded(sim::World& world) const {
 
 RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
     if (world.steps() >= horizon(world).steps)
-        return Exceeded{
-            "time",
-            fmt::format("{} events at {} without time advancing: set a network latency, a "
-                        "disk sync time, or a think time for the load",
-                        max_events_per_instant, to_text(world.instant().time)),
-            "time.stands_still"};
+        return {fmt::format("{} events at {} without time advancing: set a network latency, a "
+                            "disk sync time, or a think time for the load",
+                            max_events_per_instant, to_text(world.instant().time)),
+                "time.stands_still"};
     if (world.messages_in_flight() >= max_messages_in_flight)
-        return Exceeded{"flood",
-                        fmt::format("{} messages are in flight at {}, which is the limit: "
-                                    "hold or duplicate fewer messages, or let servers and "
-                                    "clients send less",
-                                    max_messages_in_flight, to_text(world.now())),
-                        "flood.messages"};
-    return Exceeded{"events",
-                    fmt::format("the run reached its limit of {} events at {}: allow more "
-                                "with --max-events, or shorten the scenario",
-                                max_events_, to_text(world.now())),
-                    "events.too_many"};
+        return {fmt::format("{} messages are in flight at {}, which is the limit: "
+                            "hold or duplicate fewer messages, or let servers and "
+                            "clients send less",
+                            max_messages_in_flight, to_text(world.now())),
+                "flood.messages"};
+    return {fmt::format("the run reached its limit of {} events at {}: allow more "
+                        "with --max-events, or shorten the scenario",
+                        max_events_, to_text(world.now())),
+            "events.too_many"};
 }
 
 Judge judge_for(const RunOptions& options) {

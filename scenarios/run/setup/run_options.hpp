@@ -84,9 +84,8 @@ class RunLimits {
     sim::Horizon horizon(const sim::World& world) const;
 
     struct Exceeded {
-        std::string name;  // of the finding
         std::string sentence;
-        std::string id{};
+        std::string id;  // of the finding
     };
     bool is_exceeded(sim::World& world) const;
     // Returns the limit that the run has reached. REQUIRES: is_exceeded().

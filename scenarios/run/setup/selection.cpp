@@ -37,10 +37,9 @@ bool has_rest(const Selector& selector) {
 }  // namespace
 
 NodeSet Selection::followers(NodeSet among) const {
-    NodeSet set;
-    for (const NodeId id : among& cluster_.up())
-        if (cluster_.view(id).role == raft::Role::follower) set.insert(id);
-    return set;
+    return (among & cluster_.up()).where([&](NodeId id) {
+        return cluster_.view(id).role == raft::Role::follower;
+    });
 }
 
 // Includes followers that don't know a leader yet.
@@ -58,10 +57,8 @@ NodeSet Selection::followers_of(NodeSet leaders, NodeSet among) const {
     const raft::Term term = cluster_.view(*leader).term;
     for (const NodeId id : (among - leaders) & cluster_.up()) {
         const kv::ServerView& view = cluster_.view(id);
-        const bool stands =
-            view.role == raft::Role::pre_candidate || view.role == raft::Role::candidate;
         const bool follows = view.role == raft::Role::follower && view.term == term;
-        if (follows || (stands && view.term <= term)) set.insert(id);
+        if (follows || (kv::is_campaigning(view.role) && view.term <= term)) set.insert(id);
     }
     return set;
 }
@@ -171,7 +168,7 @@ std::optional<Selector> Selection::missing_part(const Selector& selector, NodeSe
     return std::nullopt;
 }
 
-std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
+std::expected<std::vector<NodeSet>, Unmatched> Selection::choose(
     const std::vector<const Selector*>& line, Key key) const {
     Context context;
     context.allowed = nodes_with_names(cluster_);
@@ -193,8 +190,8 @@ std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
         const std::optional<Selector> missing = missing_part(*line[i], chosen.back(), context);
         if (!missing) continue;
         const std::string words = words_of(*missing);
-        return Unmatched{missing->at, "no " + words + " at " + to_text(cluster_.world().now()),
-                         words};
+        const std::string sentence = "no " + words + " at " + to_text(cluster_.world().now());
+        return std::unexpected(Unmatched{missing->at, sentence, words});
     }
     return chosen;
 }

@@ -1,10 +1,10 @@
 // Finds the nodes that the selectors of a line match when the line runs.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
@@ -31,8 +31,12 @@ class Selection {
     // Returns the nodes of each selector in `line`. Pass all selectors of the line, because `rest`
     // depends on the others. `key` seeds random choices. It should identify the step by its text
     // and ordinal, or by the name that it defines.
-    std::variant<std::vector<NodeSet>, Unmatched> choose(const std::vector<const Selector*>& line,
-                                                         Key key) const;
+    std::expected<std::vector<NodeSet>, Unmatched> choose(const std::vector<const Selector*>& line,
+                                                          Key key) const;
+    // Does the same for a line with one selector.
+    std::expected<NodeSet, Unmatched> choose(const Selector& only, Key key) const {
+        return choose({&only}, key).transform([](const auto& sets) { return sets.front(); });
+    }
 
   private:
     struct Context {

@@ -20,8 +20,8 @@ void StepRunner::execute(const Step& step) {
     std::visit([this, &step](const auto& action) { execute(action, step); }, step.action);
 }
 
-void StepRunner::execute(const Wait& wait, const Step&) {
-    cursor_ = Until{cluster_.world().now() + wait.lasting};
+void StepRunner::execute(const Wait& wait, const Step& step) {
+    cursor_ = {Until{}, &step, cluster_.world().now() + wait.lasting};
 }
 
 void StepRunner::execute(const At& at, const Step& step) {
@@ -33,22 +33,20 @@ void StepRunner::execute(const At& at, const Step& step) {
 }
 
 void StepRunner::execute(const Await& await, const Step& step) {
-    cursor_ = Awaiting{&await, &step, key_of(step), cluster_.world().now() + await.within};
+    cursor_ = {Awaiting{&await, key_of(step)}, &step, cluster_.world().now() + await.within};
 }
 
 void StepRunner::execute(const Elect& elect, const Step& step) {
-    const auto chosen = selection_.choose({&elect.who}, key_of(step));
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
-        return failures_.fail(step, *unmatched);
-    const NodeSet who = std::get<0>(chosen).front();
-    if (who.size() != 1)
+    const auto who = selection_.choose(elect.who, key_of(step));
+    if (!who) return failures_.fail(step, who.error());
+    if (who->size() != 1)
         return failures_.fail(
             step,
             {elect.who.at, fmt::format("only one node can be elected, but '{}' names {} at {}",
-                                       step.text, list_of(who), to_text(cluster_.world().now()))});
+                                       step.text, list_of(*who), to_text(cluster_.world().now()))});
     const Duration within = elect.within.value_or(campaign_bound(scenario_.setup));
-    cursor_ = Electing{std::make_unique<Campaign>(cluster_, scenario_.setup, who.lowest(), within),
-                       &step};
+    auto campaign = std::make_unique<Campaign>(cluster_, scenario_.setup, who->lowest(), within);
+    cursor_ = {Electing{std::move(campaign)}, &step};
 }
 
 // The key of random choices is the name, not the line, so moving the line doesn't change them.
@@ -60,13 +58,11 @@ void StepRunner::execute(const Let& let, const Step& step) {
     const auto* term = std::get_if<TermOf>(&let.value);
     const Selector& who = term != nullptr ? term->who : std::get<Selector>(let.value);
     const Key key = Key(seed()).with("let").with(let.name);
-    const auto chosen = selection_.choose({&who}, key);
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
-        return failures_.fail(step, *unmatched);
-    const NodeSet nodes = std::get<0>(chosen).front();
-    if (term == nullptr) return selection_.bind(let.name, nodes);
-    const NodeId first = nodes.lowest();
-    for (const NodeId id : nodes)
+    const auto nodes = selection_.choose(who, key);
+    if (!nodes) return failures_.fail(step, nodes.error());
+    if (term == nullptr) return selection_.bind(let.name, *nodes);
+    const NodeId first = nodes->lowest();
+    for (const NodeId id : *nodes)
         if (cluster_.view(id).term != cluster_.view(first).term)
             return failures_.fail(
                 step, {who.at, fmt::format("{} is in term {}, but {} is in term {}; name one node",
@@ -92,7 +88,7 @@ void StepRunner::execute(const Watch& watch, const Step& step) {
     watches_.push_back({&watch, &step, key_of(step), until});
     checked_changes_ = ~std::uint64_t{0};  // check it at once
     cluster_.monitor().on_brief_leader([this] { check_watches(); });
-    if (watch.lasting.has_value()) cursor_ = Until{until};
+    if (watch.lasting.has_value()) cursor_ = {Until{}, &step, until};
 }
 
 namespace {
@@ -125,9 +121,8 @@ std::string hint_for(const FaultStep& fault) {
 // `c1 put x 1 -> ok` precedes `snapshot n2`, but many libraries tell the follower n2 of that commit
 // only with the next heartbeat.
 bool is_behind_first_entry(NodeSet nodes, const kv::Cluster& cluster) {
-    NodeSet have_applied;
-    for (const NodeId id : cluster.up())
-        if (cluster.view(id).applied != raft::Index{}) have_applied.insert(id);
+    const NodeSet have_applied =
+        cluster.up().where([&](NodeId id) { return cluster.view(id).applied != raft::Index{}; });
     return !have_applied.is_empty() && !((nodes & cluster.up()) - have_applied).is_empty();
 }
 
@@ -135,20 +130,19 @@ bool is_behind_first_entry(NodeSet nodes, const kv::Cluster& cluster) {
 
 void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const Key key = key_of(step);
-    const auto chosen = selection_.choose(selectors_of(fault), key);
-    if (const auto* nobody = std::get_if<Unmatched>(&chosen)) {
+    const auto nodes = selection_.choose(selectors_of(fault), key);
+    if (!nodes) {
         if (injector_.may_be_idle(fault)) return;
-        failures_.fail(step, *nobody);
+        failures_.fail(step, nodes.error());
         failures_.amend().sentence += hint_for(fault);
         return;
     }
-    const auto& nodes = std::get<std::vector<NodeSet>>(chosen);
-    active_faults_.note(fault, nodes, step);
-    const std::optional<Unmatched> problem = injector_.perform(fault, nodes, step, key);
+    active_faults_.note(step);
+    const std::optional<Unmatched> problem = injector_.perform(fault, *nodes, step, key);
     const auto* on = std::get_if<OnMachines>(&fault.fault);
     if (on != nullptr && on->fault == MachineFault(Crash{CrashStyle::stopped}))
-        cursor_ = Stopping{nodes.front(), &step,
-                           cluster_.world().now() + recovery_bound(scenario_.setup)};
+        cursor_ = {Stopping{nodes->front()}, &step,
+                   cluster_.world().now() + recovery_bound(scenario_.setup)};
     if (!problem.has_value()) return;
     failures_.fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
     if (problem->at.line == step.at.line) failures_.amend().where = problem->at;
@@ -158,9 +152,8 @@ void StepRunner::execute(const Administration& request, const Step& step) {
     std::vector<const Selector*> selectors{&request.who};
     if (request.learners) selectors.push_back(&*request.learners);
     const auto chosen = selection_.choose(selectors, key_of(step));
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen))
-        return failures_.fail(step, *unmatched);
-    const NodeSet who = std::get<0>(chosen).front();
+    if (!chosen) return failures_.fail(step, chosen.error());
+    const NodeSet who = chosen->front();
     if (request.restarts_servers()) return begin_restart(request, who, step);
     if (request.kind == Administration::Kind::force_cluster) return force_cluster(who, step);
     const Time now = cluster_.world().now();
@@ -168,7 +161,7 @@ void StepRunner::execute(const Administration& request, const Step& step) {
         return failures_.fail(
             step, {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
                                                step.text, list_of(who), to_text(now))});
-    const NodeSet learners = request.learners ? std::get<0>(chosen).back() : NodeSet();
+    const NodeSet learners = request.learners ? chosen->back() : NodeSet();
     if (!(who & learners).is_empty())
         return failures_.fail(
             step, {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
@@ -176,17 +169,16 @@ void StepRunner::execute(const Administration& request, const Step& step) {
     if (request.kind < Administration::Kind::snapshot)
         return administrator_.submit({request.kind, who, request.lasting, &step, learners});
     if (request.operation.empty() && !scenario_.setup.is_lenient &&
-        is_behind_first_entry(who, cluster_)) {
-        cursor_ = Lagging{who, &step, cluster_.world().now() + scenario_.setup.raft.election.max};
-        return;
-    }
-    operate(who, step);
+        is_behind_first_entry(who, cluster_))
+        cursor_ = {Lagging{who}, &step, now + scenario_.setup.raft.election.max};
+    else
+        operate(who, step);
 }
 
 bool StepRunner::has_caught_up(const Lagging& lagging) {
-    if (is_behind_first_entry(lagging.nodes, cluster_) && cluster_.world().now() < lagging.deadline)
+    if (is_behind_first_entry(lagging.nodes, cluster_) && cluster_.world().now() < cursor_.deadline)
         return false;
-    operate(lagging.nodes, *lagging.step);
+    operate(lagging.nodes, *cursor_.step);
     return !failure().has_value();
 }
 
@@ -194,9 +186,7 @@ void StepRunner::operate(NodeSet nodes, const Step& step) {
     const auto& request = std::get<Administration>(step.action);
     const std::string& name = request.operation;
     for (const NodeId id : nodes)
-        if (const char* obstacle =
-                name.empty() ? administrator_.take_snapshot(id)
-                             : administrator_.operate(id, name, request.seed, key_of(step)))
+        if (const char* obstacle = administrator_.operate(id, name, request.seed, key_of(step)))
             return failures_.fail(
                 step, {request.who.at, fmt::format("{} can't {} at {}: it {}", name_of(id),
                                                    name.empty() ? "take a snapshot" : "do " + name,
@@ -205,12 +195,10 @@ void StepRunner::operate(NodeSet nodes, const Step& step) {
 
 std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, const Step& step) {
     if (!via.has_value()) return nobody;
-    const auto chosen = selection_.choose({&*via}, key_of(step).with("via"));
-    if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) {
-        failures_.fail(step, *unmatched);
-        return std::nullopt;
-    }
-    return sim::choose_nodes(std::get<0>(chosen).front(), 1, key_of(step).with("one")).lowest();
+    const auto among = selection_.choose(*via, key_of(step).with("via"));
+    if (among) return sim::choose_nodes(*among, 1, key_of(step).with("one")).lowest();
+    failures_.fail(step, among.error());
+    return std::nullopt;
 }
 
 namespace {
@@ -231,26 +219,24 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
     const std::optional<NodeId> via = one_node(operation.via, step);
     if (!via.has_value()) return;
     kv::Task task;
-    task.op = OperationId{key_of(step).with("operation").bits() | 1};
+    task.op = kv::operation_id(key_of(step).with("operation"));
     last_operation_ = task.op;
     task.request = request_of(operation);
     task.via = *via;
-    const std::uint32_t ordinal = operation.client.value - client(0).value;
     if (operation.outcomes.empty()) {
         ++open_operations_;
         if (!operation.name.empty()) named_.operations[operation.name] = {task.op, operation.kind};
         task.done = [this, &name = operation.name,
                      id = task.op](const kv::OperationResult& result) {
             --open_operations_;
-            if (result.ending == kv::OperationResult::Ending::answered) ++answered_operations_;
+            if (result.is_answered()) ++answered_operations_;
             const auto named = named_.operations.find(name);
             if (named != named_.operations.end() && named->second.id == id)
                 named->second.result = result;
         };
     } else {
         const Time now = cluster_.world().now();
-        cursor_ = Answer{
-            &operation, &step, {}, operation.within ? now + *operation.within : Time::never()};
+        cursor_ = {Answer{}, &step, operation.within ? now + *operation.within : Time::never()};
         // With `lenient on` or `ideally`, the steps may have gone on without the answer.
         task.done = [this, event = last_step_event_, kind = operation.kind,
                      elections = cluster_.elections(),
@@ -258,30 +244,31 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
             was_write_interrupted_ = kind != OperationKind::get &&
                                      result.ending == kv::OperationResult::Ending::timed_out &&
                                      (leaders > 1 || cluster_.elections() != elections);
-            auto* answer = std::get_if<Answer>(&cursor_);
+            auto* answer = std::get_if<Answer>(&cursor_.goal);
             if (answer != nullptr && last_step_event_ == event) answer->result = result;
         };
     }
-    cluster_.submit(ordinal, std::move(task));
+    cluster_.submit(client_ordinal(operation.client), std::move(task));
 }
 
 bool StepRunner::is_answered(const Answer& answer) {
+    const Step& step = *cursor_.step;
     if (!answer.result.has_value()) {
         const sim::World& world = cluster_.world();
-        if (world.now() < answer.deadline || world.next_event() <= answer.deadline) return false;
+        if (world.now() < cursor_.deadline || world.next_event() <= cursor_.deadline) return false;
         failures_.note_ending(kv::OperationResult::Ending::timed_out);
         return failures_.miss(
-            Verdict::liveness, *answer.step, "outcome",
-            fmt::format("'{}' had no outcome yet at {}{}: {}", answer.step->text,
-                        to_text(answer.deadline), active_faults_.clause(), describe(cluster_)));
+            Verdict::liveness, step, "outcome",
+            fmt::format("'{}' had no outcome yet at {}{}: {}", step.text, to_text(cursor_.deadline),
+                        active_faults_.clause(), describe(cluster_)));
     }
-    const ClientOperation& operation = *answer.operation;
+    const auto& operation = std::get<ClientOperation>(step.action);
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
     failures_.note_ending(result.ending);
     const bool goes_on = failures_.miss(
-        Verdict::expectation, *answer.step, "outcome",
-        fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
+        Verdict::expectation, step, "outcome",
+        fmt::format("'{}' ended with '{}' at {}{}: {}", step.text,
                     kv::describe(operation_kind(operation.kind), result),
                     to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
     if (failure() && was_write_interrupted_)
@@ -296,7 +283,7 @@ void StepRunner::execute(const Load& load, const Step& step) {
     settings.key = key_of(step);
     for (const Range<NodeId>& clients : load.clients)
         for (NodeId id = clients.min; id <= clients.max; ++id.value)
-            settings.clients.push_back(id.value - client(0).value);
+            settings.clients.push_back(client_ordinal(id));
     for (const Load::Share& share : load.mix)
         settings.mix.push_back({operation_kind(share.kind), share.share});
     settings.keys = load.keys;
@@ -324,8 +311,8 @@ void StepRunner::execute(const StopLoad&, const Step& step) {
     for (const auto& load : loads_) load->stop();
 }
 
-void StepRunner::execute(const Chaos& chaos, const Step& step) {
-    active_faults_.note(chaos, step);
+void StepRunner::execute(const Chaos&, const Step& step) {
+    active_faults_.note(step);
     chaos_runs_.push_back(std::make_unique<ChaosRun>(
         step, ChaosRun::Targets{cluster_, injector_, administrator_}, seed()));
 }

@@ -44,10 +44,10 @@ void StepRunner::begin_restart(const Administration& request, NodeSet servers, c
                               {step.at, fmt::format("'{}' needs a second version", step.text)});
     sim::World& world = cluster_.world();
     const kv::RequestKind kind = request_kind(request.kind);
-    const sim::Seq event =
-        cluster_.emitter().emit_request(print_restart(request, names_of(servers)), kind, servers);
+    const sim::Seq event = cluster_.emitter().emit_request(
+        print_restart(request, names_of(servers)), kind, raft::Configuration(servers));
     for (const NodeId id : servers) prepare_start(request, cluster_.next_start_of(id));
-    cursor_ = Stopping{servers, &step, world.now() + recovery_bound(scenario_.setup), event};
+    cursor_ = {Stopping{servers, event}, &step, world.now() + recovery_bound(scenario_.setup)};
     world.set_cause(event);
     if (const NodeSet running = servers & cluster_.up(); !running.is_empty())
         world.inject(sim::OnMachines{running, Crash{CrashStyle::stopped}});
@@ -61,9 +61,9 @@ void StepRunner::end_restart(const Stopping& stopping) {
     const NodeSet gone = world.lost_disks().wiped | cluster_.departed();
     const NodeSet servers = (stopping.nodes & cluster_.servers()) - cluster_.up() - gone;
     if (servers.is_empty())
-        return inputs_.note(*stopping.step,
+        return inputs_.note(*cursor_.step,
                             "a server stays down if it has lost its disk, or has left the cluster");
-    inputs_.note(*stopping.step, "");
+    inputs_.note(*cursor_.step, "");
     world.set_cause(stopping.restart);
     world.inject(sim::OnMachines{servers, Restart{}});
     world.set_cause(0);
@@ -81,23 +81,24 @@ void StepRunner::force_cluster(NodeSet who, const Step& step) {
                                         list_of(who), to_text(now), obstacle)});
     administrator_.give_up_for_new_cluster();
     const std::string text = print_request(Administration::Kind::force_cluster, names_of(who), {});
-    const sim::Seq request =
-        cluster_.emitter().emit_request(text, kv::RequestKind::force_cluster, who);
+    const sim::Seq request = cluster_.emitter().emit_request(text, kv::RequestKind::force_cluster,
+                                                             raft::Configuration(who));
     cluster_.world().set_cause(request);
     cluster_.force_from(who.lowest());
     // The keys are read one by one.
     constexpr std::int64_t reads_in_bound = 20;
     const auto keys = static_cast<std::int64_t>(cluster_.operations().history().key_count());
-    cursor_ = Forcing{&step, now + recovery_bound(scenario_.setup) * (1 + keys / reads_in_bound)};
+    cursor_ = {Forcing{}, &step,
+               now + recovery_bound(scenario_.setup) * (1 + keys / reads_in_bound)};
 }
 
-bool StepRunner::is_forced(const Forcing& forcing) {
+bool StepRunner::is_forced() {
     if (!cluster_.is_being_forced()) return true;
-    if (cluster_.world().now() < forcing.deadline) return false;
+    if (cluster_.world().now() < cursor_.deadline) return false;
     failures_.fail(
-        Verdict::liveness, *forcing.step, "force",
+        Verdict::liveness, *cursor_.step, "force",
         fmt::format("'{}' timed out at {} because the survivor didn't answer reads{}: {}",
-                    forcing.step->text, to_text(forcing.deadline), active_faults_.clause(),
+                    cursor_.step->text, to_text(cursor_.deadline), active_faults_.clause(),
                     describe(cluster_)));
     failures_.amend().id = "force.no_cluster";
     return false;

@@ -82,17 +82,17 @@ Conditions StepRunner::conditions() const {
 
 void StepRunner::wake_up() {
     if (failure().has_value()) return;
-    for (run_due_steps(); failure() && failures_.skip(); run_due_steps()) cursor_ = Nothing{};
+    for (run_due_steps(); failure() && failures_.skip(); run_due_steps()) cursor_ = {};
 }
 
 void StepRunner::run_due_steps() {
     check_watches();
     while (!failure().has_value() && can_continue()) {
-        const bool waited_for_event = std::holds_alternative<Awaiting>(cursor_) ||
-                                      std::holds_alternative<Answer>(cursor_) ||
-                                      std::holds_alternative<Electing>(cursor_);
-        if (waited_for_event) next_cause_ = cluster_.world().recorder().last();
-        cursor_ = Nothing{};
+        // The event that has ended the wait causes the next step.
+        if (cursor_.waits_for<Awaiting>() || cursor_.waits_for<Answer>() ||
+            cursor_.waits_for<Electing>())
+            next_cause_ = cluster_.world().recorder().last();
+        cursor_ = {};
         while (const auto round = sequence_.start_round()) {
             announce(round->text, round->line, nullptr);
             cluster_.world().set_cause(0);
@@ -103,7 +103,7 @@ void StepRunner::run_due_steps() {
         // no event before that time.
         const auto* at = std::get_if<At>(&step.action);
         if (at != nullptr && named_.time_of(*at) > cluster_.world().now()) {
-            cursor_ = Until{named_.time_of(*at)};
+            cursor_ = {Until{}, &step, named_.time_of(*at)};
             next_cause_ = last_step_event_;
             break;
         }
@@ -122,13 +122,13 @@ void StepRunner::fall_asleep() {
     asleep_until_ = {};
     awaited_load_ = nullptr;
     if (!watches_.empty()) return;
-    if (const auto* until = std::get_if<Until>(&cursor_)) asleep_until_ = until->time;
-    const auto* awaiting = std::get_if<Awaiting>(&cursor_);
+    if (cursor_.waits_for<Until>()) asleep_until_ = cursor_.deadline;
+    const auto* awaiting = cursor_.waits_for<Awaiting>();
     if (awaiting == nullptr || !std::holds_alternative<LoadDone>(awaiting->await->condition.test))
         return;
     for (const auto& load : loads_)
         if (!load->is_over()) awaited_load_ = load.get();
-    if (awaited_load_ != nullptr) asleep_until_ = awaiting->deadline;
+    if (awaited_load_ != nullptr) asleep_until_ = cursor_.deadline;
 }
 
 void StepRunner::announce(const std::string& text, int line, const Action* action) {
@@ -142,19 +142,19 @@ void StepRunner::announce(const std::string& text, int line, const Action* actio
 }
 
 bool StepRunner::can_continue() {
-    if (std::holds_alternative<Nothing>(cursor_)) return true;
-    if (const auto* until = std::get_if<Until>(&cursor_))
-        return cluster_.world().now() >= until->time;
-    if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) return is_met(*awaiting);
-    if (const auto* electing = std::get_if<Electing>(&cursor_)) return is_elected(*electing);
-    if (auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
-    if (const auto* forcing = std::get_if<Forcing>(&cursor_)) return is_forced(*forcing);
-    if (const auto* lagging = std::get_if<Lagging>(&cursor_)) return has_caught_up(*lagging);
-    return is_answered(std::get<Answer>(cursor_));
+    if (cursor_.waits_for<Nothing>()) return true;
+    if (cursor_.waits_for<Until>()) return cluster_.world().now() >= cursor_.deadline;
+    if (const auto* awaiting = cursor_.waits_for<Awaiting>()) return is_met(*awaiting);
+    if (const auto* answer = cursor_.waits_for<Answer>()) return is_answered(*answer);
+    if (const auto* electing = cursor_.waits_for<Electing>()) return is_elected(*electing);
+    if (const auto* lagging = cursor_.waits_for<Lagging>()) return has_caught_up(*lagging);
+    if (cursor_.waits_for<Forcing>()) return is_forced();
+    return has_stopped(std::get<Stopping>(cursor_.goal));
 }
 
 bool StepRunner::is_met(const Awaiting& awaiting) {
     const Await& await = *awaiting.await;
+    const Step& step = *cursor_.step;
     if (const auto* test = std::get_if<HasLeader>(&await.condition.test)) {
         const std::optional<NodeId> leader = conditions().leader_found(*test, awaiting.key);
         if (leader.has_value()) {
@@ -162,20 +162,19 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
             return true;
         }
     } else if (conditions().holds(await.condition, awaiting.key)) {
-        inputs_.note(*awaiting.step, missing_input(conditions(), await.condition,
-                                                   Watch::Demand::always, awaiting.key));
+        inputs_.note(step, missing_input(conditions(), await.condition, Watch::Demand::always,
+                                         awaiting.key));
         return true;
     }
-    const Step& step = *awaiting.step;
     const Time now = cluster_.world().now();
     if (const kv::OperationResult* other = result_for(await, named_)) {
         failures_.note_ending(other->ending);
         return failures_.miss(Verdict::expectation, step, "outcome",
                               why_unmet(step, awaiting.key, "failed", now));
     }
-    if (now < awaiting.deadline || failures_.fails_silently(step)) return false;
+    if (now < cursor_.deadline || failures_.fails_silently(step)) return false;
     return failures_.miss(Verdict::liveness, step, "await",
-                          why_unmet(step, awaiting.key, "timed out", awaiting.deadline));
+                          why_unmet(step, awaiting.key, "timed out", cursor_.deadline));
 }
 
 bool StepRunner::is_elected(const Electing& electing) {
@@ -184,34 +183,37 @@ bool StepRunner::is_elected(const Electing& electing) {
     if (cluster_.world().now() < campaign.deadline()) return false;
     const std::string obstacle = campaign.obstacle();
     campaign.end();
-    if (failures_.fails_silently(*electing.step)) return false;
-    return failures_.miss(
-        Verdict::liveness, *electing.step, "elect",
+    const Step& step = *cursor_.step;
+    if (failures_.fails_silently(step)) return false;
+    const std::string time = to_text(campaign.deadline());
+    const std::string faults = active_faults_.clause();
+    const std::string sentence =
         obstacle.empty()
-            ? fmt::format("'{}' timed out at {}{}: {}", electing.step->text,
-                          to_text(campaign.deadline()), active_faults_.clause(), describe(cluster_))
-            : fmt::format("'{}' failed at {}: {} can't win: {}{}", electing.step->text,
-                          to_text(campaign.deadline()), name_of(campaign.candidate()), obstacle,
-                          active_faults_.clause()));
+            ? fmt::format("'{}' timed out at {}{}: {}", step.text, time, faults, describe(cluster_))
+            : fmt::format("'{}' failed at {}: {} can't win: {}{}", step.text, time,
+                          name_of(campaign.candidate()), obstacle, faults);
+    return failures_.miss(Verdict::liveness, step, "elect", sentence);
 }
 
 bool StepRunner::has_stopped(Stopping& stopping) {
     sim::World& world = cluster_.world();
-    NodeSet running;
-    for (const NodeId id : stopping.nodes)
-        if (world.is_shutting_down(id)) running.insert(id);
-    if (running.is_empty()) end_restart(stopping);
-    if (running.is_empty() || world.now() < stopping.deadline) return running.is_empty();
+    const NodeSet running =
+        stopping.nodes.where([&](NodeId id) { return world.is_shutting_down(id); });
+    if (running.is_empty()) {
+        end_restart(stopping);
+        return true;
+    }
+    if (world.now() < cursor_.deadline) return false;
     // A random scenario may stop n1 while its disk needs a minute for each sync. That isn't the
     // Raft's fault, so n1 gets a second chance. See Lenient.LiftsTheFaultsOfAServerThatCannotStop.
     if (scenario_.setup.is_lenient && !std::exchange(stopping.are_faults_lifted, true)) {
         lift_faults_of(running, world, last_step_event_);
-        stopping.deadline = world.delays_end() + recovery_bound(scenario_.setup);
+        cursor_.deadline = world.delays_end() + recovery_bound(scenario_.setup);
         return false;
     }
-    failures_.fail(Verdict::liveness, *stopping.step, "stop",
+    failures_.fail(Verdict::liveness, *cursor_.step, "stop",
                    fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
-                               stopping.step->text, to_text(world.now()), list_of(running),
+                               cursor_.step->text, to_text(world.now()), list_of(running),
                                active_faults_.clause()));
     failures_.amend().id = "stop.endless_shutdown";
     return false;
@@ -230,8 +232,7 @@ NodeSet StepRunner::servers_named_by(const Step& step) const {
     }
     if (selectors.empty()) return {};
     const auto chosen = selection_.choose(selectors, key_of(step));
-    const auto* nodes = std::get_if<std::vector<NodeSet>>(&chosen);
-    return nodes == nullptr ? NodeSet() : nodes->front();
+    return chosen ? chosen->front() : NodeSet();
 }
 
 void StepRunner::check_watches() {
@@ -260,19 +261,6 @@ bool StepRunner::check_watch(ActiveWatch& active) {
     return true;
 }
 
-Time StepRunner::wakes_at() const {
-    Time next = Time::never();
-    if (const auto* until = std::get_if<Until>(&cursor_)) next = until->time;
-    if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) next = awaiting->deadline;
-    if (const auto* answer = std::get_if<Answer>(&cursor_)) next = answer->deadline;
-    if (const auto* stopping = std::get_if<Stopping>(&cursor_)) next = stopping->deadline;
-    if (const auto* forcing = std::get_if<Forcing>(&cursor_)) next = forcing->deadline;
-    if (const auto* lagging = std::get_if<Lagging>(&cursor_)) next = lagging->deadline;
-    if (const auto* electing = std::get_if<Electing>(&cursor_))
-        next = electing->campaign->wakes_at();
-    return next;
-}
-
 bool StepRunner::is_over() const {
     if (!is_idle()) return false;
     const LivenessScope liveness = scenario_.setup.liveness;
@@ -299,7 +287,7 @@ bool StepRunner::has_failed_on_election() const {
 
 bool StepRunner::is_met_too_late(const RecoveryClients& later) const {
     if (failures_.has_missed_answer()) return later.are_done();
-    const auto* awaiting = std::get_if<Awaiting>(&cursor_);
+    const auto* awaiting = cursor_.waits_for<Awaiting>();
     if (awaiting == nullptr || std::holds_alternative<HasLeader>(awaiting->await->condition.test))
         return cluster_.leader_count() > 0;  // after healing, another one may win
     return conditions().holds(awaiting->await->condition, awaiting->key);
@@ -319,16 +307,12 @@ std::string StepRunner::why_unmet(const Step& step, Key key, const char* verb, T
 std::string StepRunner::what_is_running() const {
     if (last_step_ == nullptr) return "no step has started";
     const std::string step = fmt::format("'{}' (line {})", last_step_->text, last_step_->at.line);
-    std::string what = "a load, chaos, or an operation is still running";
-    if (const auto* until = std::get_if<Until>(&cursor_))
-        what = fmt::format("{} lasts until {}", step, to_text(until->time));
-    if (const auto* awaiting = std::get_if<Awaiting>(&cursor_))
+    std::string what = step + " is not over";
+    if (cursor_.waits_for<Nothing>()) what = "a load, chaos, or an operation is still running";
+    if (cursor_.waits_for<Until>()) what = step + " lasts until " + to_text(cursor_.deadline);
+    if (const auto* awaiting = cursor_.waits_for<Awaiting>())
         what = fmt::format("{} still waits because {}", step,
                            what_it_saw(conditions(), awaiting->await->condition, awaiting->key));
-    if (std::holds_alternative<Answer>(cursor_) || std::holds_alternative<Electing>(cursor_) ||
-        std::holds_alternative<Stopping>(cursor_) || std::holds_alternative<Forcing>(cursor_) ||
-        std::holds_alternative<Lagging>(cursor_))
-        what = step + " is not over";
     return what + active_faults_.clause();
 }
 

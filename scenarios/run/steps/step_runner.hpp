@@ -55,10 +55,13 @@ class StepRunner {
     }
 
     // Returns the time at which advance() must be called even if no event happens before.
-    Time wakes_at() const;
+    Time wakes_at() const {
+        const auto* electing = cursor_.waits_for<Electing>();
+        return electing != nullptr ? electing->campaign->wakes_at() : cursor_.deadline;
+    }
 
     // Returns true if a further step could begin now.
-    bool is_idle() const { return sequence_.is_over() && std::holds_alternative<Nothing>(cursor_); }
+    bool is_idle() const { return sequence_.is_over() && cursor_.waits_for<Nothing>() != nullptr; }
     // Returns true once all steps are done and no timed load, chaos, or operation is still running.
     bool is_over() const;
 
@@ -95,43 +98,36 @@ class StepRunner {
   private:
     // The cursor waits for one of these.
     struct Nothing {};
-    struct Until {  // `wait`, `at`, `always|never ... for`
-        Time time;
-    };
+    struct Until {};  // `wait`, `at`, `always|never ... for`
     struct Awaiting {
         const Await* await = nullptr;
-        const Step* step = nullptr;
         Key key;  // of the step; kept because the condition is checked after each event
-        Time deadline;
     };
     struct Answer {  // an operation with `->`
-        const ClientOperation* operation = nullptr;
-        const Step* step = nullptr;
         std::optional<kv::OperationResult> result;
-        Time deadline;
     };
     struct Electing {
         std::unique_ptr<Campaign> campaign;
-        const Step* step = nullptr;
     };
     struct Stopping {
         NodeSet nodes;
-        const Step* step = nullptr;
-        Time deadline;
         sim::Seq restart = 0;  // the request to start the nodes again; 0: they stay down
         bool are_faults_lifted = false;
     };
-    struct Forcing {
-        const Step* step = nullptr;
-        Time deadline;
-    };
+    struct Forcing {};
     struct Lagging {  // a `snapshot` of servers that have yet to apply their first entry
         NodeSet nodes;
-        const Step* step = nullptr;
-        Time deadline;
     };
-    using Cursor =
-        std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping, Forcing, Lagging>;
+    struct Cursor {
+        template <class Goal>
+        const Goal* waits_for() const {
+            return std::get_if<Goal>(&goal);
+        }
+
+        std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping, Forcing, Lagging> goal{};
+        const Step* step = nullptr;  // that waits
+        Time deadline = Time::never();
+    };
 
     // Where a load comes from, and its outcome.
     struct LoadRecord {
@@ -168,7 +164,7 @@ class StepRunner {
     void begin_restart(const Administration& request, NodeSet servers, const Step& step);
     void end_restart(const Stopping& stopping);
     void force_cluster(NodeSet who, const Step& step);
-    bool is_forced(const Forcing& forcing);
+    bool is_forced();
     void check_watches();
     // Returns false if the watch is violated now, and that ends the steps.
     bool check_watch(ActiveWatch& active);

@@ -10,6 +10,7 @@
 
 #include "scenarios/run/steps/step_runner.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -44,7 +45,7 @@ VacuityCheck::VacuityCheck(const FaultCounts& faults,
                            const std::vector<EmptyStep>& empty_steps, IdleRules rules)
     : rules_(rules), warnings_(faults.needless()) {
     using enum FaultRow::IfIdle;
-    for (const FaultCounts::Idle& idle : faults.never_fired()) {
+    for (const FaultCounts::Injected& idle : faults.never_fired()) {
         const bool is_warning =
             idle.if_idle == warning || (idle.if_idle == depends_on_raft && rules.has_adapter);
         add_idle({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at,
@@ -112,8 +113,8 @@ std::string why_empty(const kv::Workload& work, const std::string& first_failure
         return fmt::format("its {} operations all failed, because each cas expected another value",
                            work.answered());
     const std::uint64_t unanswered = work.issued() - work.refused();
-    return fmt::format("of its {} operation{}, {} got no answer and {} {} refused{}", work.issued(),
-                       work.issued() == 1 ? "" : "s", unanswered, work.refused(),
+    return fmt::format("of its {}, {} got no answer and {} {} refused{}",
+                       counted(work.issued(), "operation"), unanswered, work.refused(),
                        work.refused() == 1 ? "was" : "were", first_failure);
 }
 

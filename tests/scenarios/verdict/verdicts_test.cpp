@@ -124,7 +124,8 @@ TEST(Verdicts, EndlessElectionsAreAdviceOnlyInASlowSetup) {
             scenario_of("network latency " + latency + "\nwait 1s\n").setup;
         kv::Cluster cluster(cluster_settings(setup, 1));
         Administrator administrator(cluster);
-        const LivenessPhase phase(setup, cluster, administrator, 1);
+        LivenessPhase phase(setup, cluster, administrator, Patience::usual);
+        phase.start_clients();
         const auto is_excused = [&phase] {
             const Finding failure = phase.failure();
             return raft::row_for(failure.id, failure.facts) != nullptr;
