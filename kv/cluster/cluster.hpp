@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "kv/cluster/monitor.hpp"
@@ -23,6 +24,31 @@ namespace whitewater::kv {
 using ConsensusFactory =
     std::function<std::unique_ptr<raft::Consensus>(const raft::Settings& settings)>;
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings);
+
+// Passes each call on to another consensus. A subclass overrides the calls that it watches.
+class WrappedConsensus : public raft::Consensus {
+  public:
+    explicit WrappedConsensus(std::unique_ptr<raft::Consensus> inner) : inner_(std::move(inner)) {}
+
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        inner_->start(now, disk, effects);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        inner_->step(now, input, effects);
+    }
+    void resume(raft::Effects& effects) override { inner_->resume(effects); }
+    bool shut_down(LocalTime now, raft::Effects& effects) override {
+        return inner_->shut_down(now, effects);
+    }
+    raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
+    bool verifies_packets() const override { return inner_->verifies_packets(); }
+    void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
+    std::string stacks() const override { return inner_->stacks(); }
+    const void* started_server() const override { return inner_->started_server(); }
+
+  private:
+    std::unique_ptr<raft::Consensus> inner_;
+};
 
 struct ClusterSettings {
     std::uint32_t nodes = 5;     // voters n1.., 1..63

@@ -52,12 +52,10 @@ bool is_converged(const Cluster& cluster, NodeSet excused) {
         return member.last == leader_view.last && member.applied == member.last &&
                member.hash == leader_view.hash;
     };
-    for (const NodeId id : converging_members(cluster) - excused) {
-        if (cluster.view(id).term != leader_view.term || !has_caught_up(cluster.view(id)))
-            return false;
-        if (id != *leading && cluster.is_leader(id)) return false;
-    }
-    return true;
+    return (converging_members(cluster) - excused).all_of([&](NodeId id) {
+        return cluster.view(id).term == leader_view.term && has_caught_up(cluster.view(id)) &&
+               (id == *leading || !cluster.is_leader(id));
+    });
 }
 
 }  // namespace whitewater::kv

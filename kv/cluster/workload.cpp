@@ -71,11 +71,10 @@ void Workload::issue(Worker& worker) {
 
 void Workload::note_answer(Worker& worker, OperationKind kind, const OperationResult& result) {
     worker.is_waiting = false;
-    const bool is_answered = result.is_answered();
-    if (is_answered) ++answered_;
-    if (is_answered && result.response.outcome != Outcome::ok) ++mismatched_;
+    if (result.is_answered()) ++answered_;
+    if (result.is_answered() && result.response.outcome != Outcome::ok) ++mismatched_;
     if (result.ending == OperationResult::Ending::refused) ++refused_;
-    if (ended_++ == 0 && !is_answered && settings_.on_failure) settings_.on_failure();
+    if (ended_++ == 0 && !result.is_answered() && settings_.on_failure) settings_.on_failure();
     const bool saw_value = result.response.value.has_value() &&
                            (kind == OperationKind::get || kind == OperationKind::cas);
     if (saw_value) worker.last_read = *result.response.value;

@@ -95,31 +95,19 @@ class RunMeter::Duties {
 
 // A wrapper that shows requests for transfers and changes of members to the meter. The trace
 // doesn't say when a request is repeated, or to which server.
-class RunMeter::MeteredServer final : public raft::Consensus {
+class RunMeter::MeteredServer final : public kv::WrappedConsensus {
   public:
     MeteredServer(Duties& run_duties, NodeId id, std::unique_ptr<raft::Consensus> inner)
-        : duties_(run_duties), id_(id), inner_(std::move(inner)) {}
+        : WrappedConsensus(std::move(inner)), duties_(run_duties), id_(id) {}
 
-    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
-        inner_->start(now, disk, effects);
-    }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
         duties_.ask(id_, now, input);
-        inner_->step(now, input, effects);
+        WrappedConsensus::step(now, input, effects);
     }
-    void resume(raft::Effects& effects) override { inner_->resume(effects); }
-    bool shut_down(LocalTime now, raft::Effects& effects) override {
-        return inner_->shut_down(now, effects);
-    }
-    raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
-    bool verifies_packets() const override { return inner_->verifies_packets(); }
-    void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
-    std::string stacks() const override { return inner_->stacks(); }
 
   private:
     Duties& duties_;
     NodeId id_;
-    std::unique_ptr<raft::Consensus> inner_;
 };
 
 RunMeter::RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)

@@ -318,8 +318,7 @@ class FileHistory {
                 sentences.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
         if (const std::size_t others = lost_.size() - sentences.size();
             others > 0 && !sentences.empty())
-            sentences.back().text +=
-                fmt::format(" It also hit {} other {}.", others, kv::plural("change", others));
+            sentences.back().text += " It also hit " + counted(others, "other change") + ".";
         // If the last start was the first to meet some damage, that is the likeliest cause.
         if (damage_ > start_before_last_) sentences.insert(sentences.begin(), damage_sentence());
         if (removal_ == 0) return sentences;

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "kv/cluster/observers/phrases.hpp"
@@ -62,7 +61,7 @@ std::string fill_in_file_call(const char* form, const sim::Record& call, std::st
     const auto paths = paths_in(call, text);
     return fmt::format(fmt::runtime(form), fmt::arg("path", printable(paths.first)),
                        fmt::arg("to", printable(paths.second)), fmt::arg("a", call.a),
-                       fmt::arg("bytes", fmt::format("{} {}", call.b, kv::plural("byte", call.b))));
+                       fmt::arg("bytes", counted(call.b, "byte")));
 }
 
 // Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,

@@ -2,7 +2,6 @@
 #include "scenarios/explain/gist.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "raft/invariants/safety/names.hpp"

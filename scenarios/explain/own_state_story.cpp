@@ -9,7 +9,6 @@
 
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/file_words.hpp"
-#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::explain {
 

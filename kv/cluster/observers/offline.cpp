@@ -1,7 +1,6 @@
 // Converts events to observations, and feeds these to the checkers.
 #include "kv/cluster/observers/offline.hpp"
 
-#include <algorithm>
 #include <array>
 #include <map>
 #include <set>

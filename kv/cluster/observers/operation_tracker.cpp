@@ -69,11 +69,10 @@ std::string OperationTracker::service_details(OperationId op) const {
     if (service.index != 0) details = fmt::format("index {}", service.index);
     if (service.term != 0) details += fmt::format(" of term {}", raft::Term{service.term});
     if (service.by == 0) return details;
-    if (service.believed == 0)
-        return fmt::format("{}{}served by {}", details, details.empty() ? "" : ", ",
-                           name_of(node(service.by)));
-    return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
-                       details.empty() ? "" : ", ", name_of(node(service.by)),
+    details +=
+        fmt::format("{}served by {}", details.empty() ? "" : ", ", name_of(node(service.by)));
+    if (service.believed == 0) return details;
+    return fmt::format("{}, which believed it was {} of term {}", details,
                        raft::name_of(service.role), raft::Term{service.believed});
 }
 
@@ -83,31 +82,24 @@ void OperationTracker::resulted(const Task& task, const OperationResult& result,
                                 sim::Seq event) {
     if (result.response.outcome == Outcome::not_done)
         return history_.complete(task.op, result.response, now);
-    if (!result.is_answered()) {
-        history_.abandon(task.op, now);
-        return;
-    }
+    if (!result.is_answered()) return history_.abandon(task.op, now);
     ++answered_;
     history_.complete(task.op, result.response, now);
     const std::size_t operation = history_.index_of(task.op);
-    if (result.by != nobody && services_[operation].by != 0 &&
-        services_[operation].by != result.by.value)
-        services_[operation] = {.by = static_cast<std::uint8_t>(result.by.value)};
-    services_[operation].index = small(result.index);
-    services_[operation].term = small(result.term);
-    services_[operation].answer = small(event);
+    Service& service = services_[operation];
+    const auto answerer = static_cast<std::uint8_t>(result.by.value);
+    // The role and term that we know may be those of a server that handled another attempt.
+    if (answerer != 0 && service.by != 0 && service.by != answerer) service = {.by = answerer};
+    service.index = small(result.index);
+    service.term = small(result.term);
+    service.answer = small(event);
     if (!knows_effects_) {
-        services_[operation].by = static_cast<std::uint8_t>(result.by.value);
+        service.by = answerer;
         return;
     }
     if (result.term != 0) return real_time_order_.answered_from_log(operation, result.index, now);
     reads_.push_back({small(result.index), small(operation)});
     real_time_order_.answered_without_log_entry(operation, result.index, now);
-}
-
-sim::Seq OperationTracker::answer_to(OperationId op) const {
-    const std::optional<std::size_t> operation = history_.find(op);
-    return operation ? services_[*operation].answer : 0;
 }
 
 sim::Record OperationTracker::result_of(OperationId op) const {

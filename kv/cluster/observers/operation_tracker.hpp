@@ -80,9 +80,8 @@ class OperationTracker {
     // empty.
     std::string service_details(OperationId op) const;
 
-    // Returns the event with which the client received the answer; 0 if there is none.
-    sim::Seq answer_to(OperationId op) const;
-    // Returns that event's number, time, server, and entry. Its number is 0 if there is none.
+    // Returns the number, time, server, and entry of the event with which the client received the
+    // answer. Its number is 0 if there is none.
     sim::Record result_of(OperationId op) const;
 
     // Returns the checker that knows which operations took effect too early or too late.

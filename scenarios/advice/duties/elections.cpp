@@ -1,6 +1,7 @@
 // Checks the duties of candidates and voters, and that timers fire on time.
 #include <utility>
 
+#include "kv/cluster/observers/server_view.hpp"
 #include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
@@ -114,7 +115,7 @@ void on_message_to_candidate(Model& model, const TrackedEvent& event) {
     // last configuration entry yet needn't start either.
     if (message.kind == MessageKind::timeout_now && message.term == server.term &&
         server.is_voter() && is_only_successor && !server.is_replacement &&
-        server.role == Role::follower && server.members_index >= server.last_change)
+        server.role == Role::follower && server.uses_latest_members())
         model.expect_state_change("late_transfers", server);
 }
 
@@ -226,7 +227,7 @@ void on_other_term(Model& model, const TrackedEvent& event) {
                      [&link, &message, seq = model.seq()] {
                          return link.answered > seq && link.term > message.term;
                      });
-    const bool campaigns = server.role == Role::candidate || server.role == Role::pre_candidate;
+    const bool campaigns = kv::is_campaigning(server.role);
     const bool is_awaited = message.answers_vote()
                                 ? campaigns && message.answer == TrackedMessage::Answer::no
                                 : message.answers_leader() && server.leads();
@@ -294,7 +295,7 @@ void look_at_quorum(Model& model, TrackedServer& server) {
 void look_at_election_timer(Model& model, TrackedServer& server) {
     const int attempts = server.candidacy.attempts;
     if (!server.is_voter() || server.is_replacement || attempts > 1 ||
-        server.members_index < server.last_change)
+        !server.uses_latest_members())
         return;
     const Duration longest = std::max(model.raft.election.max, model.raft.election.min * 2);
     const int backoff = attempts == 0 ? 1 : 4;

@@ -1,4 +1,5 @@
 // Reads the messages of a run, and checks that their labels say what the Raft does.
+#include "kv/cluster/observers/server_view.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/advice/duties/model.hpp"
@@ -267,8 +268,6 @@ void expect_status_after_message(Model& model, const TrackedEvent& event) {
 // Expects a server that asks for votes to report the role of a candidate, unless it hears from a
 // leader first.
 void expect_role(Model& model, const TrackedServer& server, const TrackedMessage& request) {
-    const bool shows_campaign =
-        server.role == Role::pre_candidate || server.role == Role::candidate;
     // A pre-vote shows an election by itself. A vote request may be left over from an earlier role,
     // so it counts only if the election began after the server's last change of role.
     const bool is_new_campaign = request.kind == MessageKind::pre_vote ||
@@ -278,7 +277,7 @@ void expect_role(Model& model, const TrackedServer& server, const TrackedMessage
     const bool may_be_outdated =
         server.was_candidate &&
         model.free_time_since(server, server.role_began) <= model.immediate_limit;
-    if (!shows_campaign && is_new_campaign && !may_be_outdated)
+    if (!kv::is_campaigning(server.role) && is_new_campaign && !may_be_outdated)
         model.expect_in_role("wrong_status", server, model.immediate_limit, [&server] {
             return server.leader != nobody &&
                    server.may_have_heard_leader >= server.candidacy.began;

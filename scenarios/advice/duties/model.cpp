@@ -209,8 +209,7 @@ void Model::follow_state(const TrackedEvent& event, TrackedServer& server) {
         // The event also reports a new leader, so the role itself may be the same.
         if (std::exchange(server.role, Role{record.label}) == Role{record.label}) return;
         server.role_began = now_;
-        if (server.role == Role::pre_candidate || server.role == Role::candidate)
-            server.was_candidate = true;
+        server.was_candidate |= kv::is_campaigning(server.role);
         server.last_state_change = seq_;
         if (!server.leads()) return;
         server.leading = {};

@@ -28,7 +28,7 @@ void expect_entries(Model& model, TrackedServer& server, const Peer& peer, std::
 void on_acknowledgement(Model& model, TrackedServer& server, Peer& peer) {
     expect_entries(model, server, peer, server.last());
     if (!model.has(Feature::majorities) || !model.is_reported(raft::Evidence::commits)) return;
-    if (peer.match <= server.committed || server.members_index < server.last_change) return;
+    if (peer.match <= server.committed || !server.uses_latest_members()) return;
     // A leader may forget the match index of a silent follower.
     NodeSet holders = NodeSet::of(server.id);
     for (const NodeId id : server.others())
@@ -206,11 +206,10 @@ void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
 void on_elected(Model& model, const TrackedServer& server) {
     model.count_done("hasty_step_downs", server);
     if (model.raft.check_quorum) model.count_done("late_step_downs", server);
-    if (server.members_index < server.last_change) return;
+    if (!server.uses_latest_members()) return;
     model.expect_in_role("silent_leaders", server, model.immediate_limit, [&server] {
-        for (const NodeId id : server.others())
-            if (server.links[id.value].term_as_leader < server.term) return false;
-        return true;
+        return server.others().all_of(
+            [&](NodeId id) { return server.links[id.value].term_as_leader >= server.term; });
     });
 }
 
@@ -228,7 +227,7 @@ void on_step_down(Model& model, const TrackedServer& server) {
     if (server.highest_term_heard > server.leading.term || !server.is_voter() ||
         server.members.is_joint())
         return;
-    if (server.leading.last_timeout_now != 0 || server.members_index < server.last_change) return;
+    if (server.leading.last_timeout_now != 0 || !server.uses_latest_members()) return;
     const Time last_reply =
         std::max(server.reached_by_quorum(&Peer::last_reply, model.now()), server.role_began);
     const bool has_quorum = model.is_within_timeout(server, last_reply) &&

@@ -38,7 +38,7 @@ void on_timeout_now_sent(Model& model, TrackedServer& server, NodeId to) {
     if (server.leading.peers.empty() || server.leading.term != server.term) return;
     server.leading.got_timeout_now.insert(to);
     const Peer& successor = server.peer(to);
-    if (server.leads() && server.is_voter() && server.members_index >= server.last_change) {
+    if (server.leads() && server.is_voter() && server.uses_latest_members()) {
         const bool is_late =
             server.leading.transfer_targets.contains(to) && !model.may_be_transferring(server);
         const bool is_behind = std::max(successor.max_match, model[to].last()) < server.last();

@@ -265,10 +265,11 @@ struct TrackedServer : VolatileState {
     std::uint64_t term_at(std::uint64_t index) const {
         return index - 1 < last() ? log[index - 1].term : 0;
     }
-    bool has_own_commit() const { return term_at(committed) == term; }
+    // Returns true if it uses the last configuration in its log. Some Rafts first apply that.
+    bool uses_latest_members() const { return members_index >= last_change; }
     // Returns true if it has committed an entry of its term, and no change of members is pending.
     bool is_settled() const {
-        return has_own_commit() && committed >= last_change && members_index >= last_change;
+        return term_at(committed) == term && committed >= last_change && uses_latest_members();
     }
     Peer& peer(NodeId other) { return leading.peers[other.value]; }
     // Returns the message that led to this event, or null.

@@ -36,7 +36,7 @@ Situation::Situation(const Setup& its_setup)
     note_disturbance(Time{});
 }
 
-void Situation::follow(const sim::Record& event, std::string_view) {
+void Situation::follow(const sim::Record& event) {
     new_fault_ = 0;
     if (event.node == nobody) return follow_faults(event);
     if (is_client(event.node)) return;
@@ -130,7 +130,7 @@ void Elections::on_role_changed(const Record& event, Server& server) {
         ++at_.cost(Waste::early_elections).all;
         if (is_running(server.timer, event.time)) ++at_.cost(Waste::early_elections).needless;
     }
-    if (role == Role::pre_candidate || role == Role::candidate || before == Role::leader)
+    if (kv::is_campaigning(role) || before == Role::leader)
         server.timer = {event.time, nobody, before != Role::leader};
     if (before == Role::leader && at_.is_healthy(event.time))
         ++at_.cost(Waste::lost_leaders).needless;

@@ -34,7 +34,7 @@ class Situation {
     };
 
     explicit Situation(const Setup& its_setup);
-    void follow(const sim::Record& event, std::string_view text);
+    void follow(const sim::Record& event);
     void follow_details(sim::Details of_last_event);
 
     const Server& operator[](NodeId id) const { return servers_[id.value]; }
@@ -129,7 +129,7 @@ class CostMeter : public sim::Sink {
     explicit CostMeter(const Setup& setup) : situation_(setup) {}
     CostMeter(const CostMeter&) = delete;
 
-    void on_record(const sim::Record& event, std::string_view text) override {
+    void on_record(const sim::Record& event, std::string_view) override {
         // The meters assume that all servers vote, and that nobody asks for an election.
         is_over_ = is_over_ || kv::is_request_to_force(event) ||
                    has_kind(event, kv::TraceKind::members) ||
@@ -140,7 +140,7 @@ class CostMeter : public sim::Sink {
             elections_.follow(event);
             replication_.follow(event);
         }
-        situation_.follow(event, text);
+        situation_.follow(event);
     }
     void on_details(sim::Details details) override { situation_.follow_details(details); }
     void on_fact(const sim::Fact&) override {}

@@ -7,8 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/trace/fault_events.hpp"
-
 namespace whitewater::explain {
 
 namespace {

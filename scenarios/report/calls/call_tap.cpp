@@ -30,30 +30,21 @@ std::string input_words(const raft::Input& input) {
     return {};
 }
 
-class TappedConsensus final : public raft::Consensus {
+class TappedConsensus final : public kv::WrappedConsensus {
   public:
     TappedConsensus(std::unique_ptr<raft::Consensus> real, NodeId self, const CallTap& tap)
-        : real_(std::move(real)), self_(self), tap_(tap) {}
+        : WrappedConsensus(std::move(real)), self_(self), tap_(tap) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         tap_.tell({CallPart::Kind::call, self_, 0, {}, "starts", {}});
-        real_->start(now, disk, effects);
+        WrappedConsensus::start(now, disk, effects);
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
         tap_.tell({CallPart::Kind::call, self_, 0, {}, input_words(input), {}});
-        real_->step(now, input, effects);
-    }
-    raft::Committed committed(raft::Index index) const override { return real_->committed(index); }
-    bool verifies_packets() const override { return real_->verifies_packets(); }
-    void resume(raft::Effects& effects) override { real_->resume(effects); }
-    void attach(const raft::StateMachine& machine) override { real_->attach(machine); }
-    std::string stacks() const override { return real_->stacks(); }
-    bool shut_down(LocalTime now, raft::Effects& effects) override {
-        return real_->shut_down(now, effects);
+        WrappedConsensus::step(now, input, effects);
     }
 
   private:
-    std::unique_ptr<raft::Consensus> real_;
     NodeId self_;
     const CallTap& tap_;
 };

@@ -4,9 +4,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-#include <vector>
-
 namespace whitewater::scenarios {
 
 // Returns a clause such as "n2 has term 3, and n1 n3 have term 4". Nodes with the same predicate

@@ -155,7 +155,7 @@ std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
         const bool depends_on_raft =
             on != nullptr && row_of(on->fault).if_idle == FaultRow::IfIdle::depends_on_raft;
         records.push_back(
-            {clause.at, kinds_[i], clause.is_precaution, is_too_rare, reports[i], depends_on_raft});
+            {clause.at, clause.is_precaution, is_too_rare, reports[i], depends_on_raft});
     }
     return records;
 }

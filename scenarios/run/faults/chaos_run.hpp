@@ -32,7 +32,6 @@ class ChaosRun {
     // How often a clause fired and had an effect.
     struct ClauseRecord {
         Spot at;
-        std::optional<FaultKind> kind;
         bool is_precaution = false;
         bool is_too_rare = false;  // the chaos ends before the clause can fire
         sim::ChaosInjector::ClauseReport report;

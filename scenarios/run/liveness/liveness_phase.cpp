@@ -12,7 +12,6 @@
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/run/setup/selection.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/void_checks.hpp"

@@ -17,39 +17,34 @@ namespace whitewater::scenarios {
 using raft::ObservationKind;
 
 // A wrapper of one server's consensus. It tells the watch which features were asked for and worked.
-class FeatureWatch::ReportingServer final : public raft::Consensus {
+class FeatureWatch::ReportingServer final : public kv::WrappedConsensus {
   public:
     ReportingServer(FeatureWatch& watch, raft::Settings settings,
                     std::unique_ptr<raft::Consensus> inner)
-        : watch_(watch), settings_(std::move(settings)), inner_(std::move(inner)) {}
+        : WrappedConsensus(std::move(inner)), watch_(watch), settings_(std::move(settings)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         now_ = now;
         watch_.timers_[settings_.self.value] = {now};
-        inner_->start(now, disk, effects);
+        WrappedConsensus::start(now, disk, effects);
         note(effects);
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
         now_ = now;
         count_pending();
-        inner_->step(now, input, effects);
+        WrappedConsensus::step(now, input, effects);
         std::visit([&](const auto& request) { note_request(request, effects); }, input);
         note(effects, &input);
     }
     void resume(raft::Effects& effects) override {
-        inner_->resume(effects);
+        WrappedConsensus::resume(effects);
         note(effects);
     }
     bool shut_down(LocalTime now, raft::Effects& effects) override {
-        const bool has_begun = inner_->shut_down(now, effects);
+        const bool has_begun = WrappedConsensus::shut_down(now, effects);
         if (has_begun) watch_.note_further(feature_names::shutdowns);
         return has_begun;
     }
-    raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
-    bool verifies_packets() const override { return inner_->verifies_packets(); }
-    void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
-    std::string stacks() const override { return inner_->stacks(); }
-    const void* started_server() const override { return inner_->started_server(); }
 
   private:
     // A library that decides itself when to take a snapshot may wait for this many entries.
@@ -200,7 +195,6 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
 
     FeatureWatch& watch_;
     raft::Settings settings_;
-    std::unique_ptr<raft::Consensus> inner_;
     raft::Configuration members_ = first_members();
     LocalTime now_;
     Features pending_;  // asked for, but not long enough ago

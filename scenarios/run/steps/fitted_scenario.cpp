@@ -44,28 +44,29 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         // The scenario is copied into `fitted_` only if something has to change, or will be added.
         if (written.steps.empty()) fitted_ = written;
         if (note_steps(lacking)) leave_out_steps(fitted_.emplace(written), lacking);
-        leave_out_clauses(lacking);
-        cover_own_election();
-        cover_restarts();
-        return;
+    } else {
+        guest->fit(fitted_.emplace(written));
+        note_settings();
+        note_timeouts();
+        note_steps(lacking);
     }
-    guest->fit(fitted_.emplace(written));
-    note_settings();
-    note_timeouts();
-    note_steps(lacking);
     leave_out_clauses(lacking);
     cover_own_election();
-    cover_versions();
+    if (guest != nullptr && guest->is_mixed()) cover_versions();
     cover_restarts();
-    if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
+    if (guest != nullptr) note_needs();
+}
+
+// Notes the guest's needs that change each run, or that keep a swarm from drawing some scenarios.
+void FittedScenario::note_needs() {
+    if (guest_->adapter().needs(WW_NEEDS_SAVES_FIRST))
         exemptions_.push_back({"needs.saves-first", "the order of actions",
                                "the saves of each call are moved before its other actions"});
-    if (written.source.is_random && !guest->has(Feature::single_voter))
-        exemptions_.push_back(for_need(Feature::single_voter, "clusters with one voter"));
-    if (written.source.is_random && !guest->has(Feature::two_voters))
-        exemptions_.push_back(for_need(Feature::two_voters, "clusters with two voters"));
-    if (written.source.is_random && !guest->has(Feature::frozen_clocks))
-        exemptions_.push_back(for_need(Feature::frozen_clocks, "frozen clocks"));
+    if (!written_.source.is_random) return;
+    for (const auto& [feature, what] : {std::pair{Feature::single_voter, "clusters with one voter"},
+                                        {Feature::two_voters, "clusters with two voters"},
+                                        {Feature::frozen_clocks, "frozen clocks"}})
+        if (!guest_->has(feature)) exemptions_.push_back(for_need(feature, what));
 }
 
 void FittedScenario::append(const Step& written) {
@@ -110,7 +111,6 @@ void FittedScenario::cover_own_election() {
 // gets it there, although the checks can't rely on it. So the servers start with the written
 // switches, and each version takes those that it supports.
 void FittedScenario::cover_versions() {
-    if (!guest_->is_mixed()) return;
     first_setup_ = fitted_->setup;
     first_setup_->raft.pre_vote = written_.setup.raft.pre_vote;
     first_setup_->raft.check_quorum = written_.setup.raft.check_quorum;

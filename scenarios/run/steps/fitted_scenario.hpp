@@ -56,6 +56,7 @@ class FittedScenario {
     void cover_restarts();
     void note_settings();
     void note_timeouts();
+    void note_needs();
     bool note_steps(const std::set<Feature>& lacking);
 
     const Scenario& written_;

@@ -139,9 +139,9 @@ TEST_F(OperationTrackerTest, DescribesWhereAnOperationTookEffectAndWhoServedIt) 
     EXPECT_EQ(operations.service_details(op(1)),
               "served by n3, which believed it was leader of term 2");
     apply(4, 1, 1);
-    EXPECT_EQ(operations.answer_to(op(1)), 0U);
+    EXPECT_EQ(operations.result_of(op(1)).seq, 0U);
     answer(1, Response::done(), 4, 2);
-    EXPECT_EQ(operations.answer_to(op(1)), 1U);
+    EXPECT_EQ(operations.result_of(op(1)).seq, 1U);
     EXPECT_EQ(operations.service_details(op(1)),
               "index 4 of term 2, served by n3, which believed it was leader of term 2");
 }
