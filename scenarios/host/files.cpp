@@ -41,6 +41,12 @@ Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
     return bytes;
 }
 
+Result<std::string> read_text(const std::string& name, std::uint64_t most) {
+    const Result<Bytes> bytes = read_file(name, most);
+    if (!bytes) return bytes.errors();
+    return std::string(as_text(*bytes));
+}
+
 Result<void> write_file(const std::string& name, std::string_view contents) {
     FileWriter file(name);
     file.write(contents);

@@ -17,6 +17,8 @@ namespace whitewater::host {
 // Returns the contents of a file, or an error that names it.
 // Stops reading soon after `most` bytes, so that a file without an end does no harm.
 Result<Bytes> read_file(const std::string& name, std::uint64_t most = UINT64_MAX);
+// Does the same, but returns the bytes as a string.
+Result<std::string> read_text(const std::string& name, std::uint64_t most = UINT64_MAX);
 
 // These let a caller read a file in parts.
 using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;

@@ -78,7 +78,7 @@ Result<std::vector<std::string>> entries_of(const std::string& folder) {
 // and fails at a folder that it can't read, so that no file is left out unnoticed.
 Result<std::vector<std::string>> files_below(const std::string& folder, std::string_view extension,
                                              Notifier& notifier) {
-    const Result<std::vector<std::string>> entries = entries_of(folder);
+    const auto entries = entries_of(folder);
     if (!entries) return entries.errors();
     std::vector<std::string> files;
     for (const std::string& path : *entries) {
@@ -91,8 +91,7 @@ Result<std::vector<std::string>> files_below(const std::string& folder, std::str
             files.push_back(path);
         else if (fs::is_symlink(path, ignored))  // it may lead in a circle
             notifier.note("skipped {}: it is a link to a folder; name it to read it", path);
-        else if (const Result<std::vector<std::string>> below =
-                     files_below(path, extension, notifier))
+        else if (const auto below = files_below(path, extension, notifier))
             files.append_range(*below);
         else
             return below.errors();

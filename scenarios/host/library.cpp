@@ -139,11 +139,9 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words, Notifier& n
 }
 
 Result<std::string> read_scenario_text(const ScenarioFile& file) {
-    const Result<Bytes> bytes = read_file(file.path, scenarios::max_scenario_bytes);
-    if (!bytes) return bytes.errors();
-    if (bytes->size() > scenarios::max_scenario_bytes)
-        return scenarios::oversized_scenario(as_text(*bytes), file.path);
-    return std::string(as_text(*bytes));
+    Result<std::string> text = read_text(file.path, scenarios::max_scenario_bytes);
+    if (!text || text->size() <= scenarios::max_scenario_bytes) return text;
+    return scenarios::oversized_scenario(*text, file.path);
 }
 
 std::string field_of_comment(std::string_view scenario, std::string_view name) {

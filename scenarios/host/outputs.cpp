@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <system_error>
 
 #include "scenarios/host/file_writer.hpp"
@@ -40,6 +41,38 @@ std::optional<std::string> reason_to_keep(const OutputFile& output) {
     return std::nullopt;
 }
 
+// Returns a sentence for each reason why the output can't be written.
+std::vector<std::string> obstacles_to(const OutputFile& output, const Words& inputs,
+                                      std::span<const OutputFile> earlier_outputs, Dash dash) {
+    const std::string& name = output.name;
+    if (name.empty()) return {"the file name is empty"};
+    if (name == "-" && dash == Dash::is_standard_output) return {};
+    if (name == "-")
+        return {"cannot write to standard output; name a file (./- if it is called '-')"};
+    std::vector<std::string> obstacles;
+    std::error_code none;
+    const std::string folder = end_of_links(name).parent_path();
+    if (fs::is_directory(name, none))
+        obstacles.push_back(fmt::format("cannot write {}: this is a folder", name));
+    else if (output.source == NameSource::given && !fs::is_directory(folder, none))
+        obstacles.push_back(fmt::format("cannot write {}: there is no folder {}", name, folder));
+    for (const std::string& input : inputs)
+        if (is_one_file(name, input))
+            obstacles.push_back(
+                fmt::format("writing '{}' would overwrite the input '{}'", name, input));
+    for (const OutputFile& other : earlier_outputs)
+        if (is_one_file(name, other.name))
+            obstacles.push_back(
+                fmt::format("'{}' is already the output of {}", name, other.option));
+    if (!obstacles.empty()) return obstacles;
+    const std::optional<std::string> reason = reason_to_keep(output);
+    if (!reason) return {};
+    return {
+        fmt::format("this would overwrite '{}', which {}; move that file away, or choose "
+                    "another name for the output",
+                    name, *reason)};
+}
+
 }  // namespace
 
 bool is_one_file(const std::string& a, const std::string& b) {
@@ -57,43 +90,10 @@ bool has_foreign_standard_error(const std::string& trace_file) {
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
                                       Dash dash) {
     std::vector<Diagnostic> errors;
-    const auto add_error = [&errors](const OutputFile& output, std::string message) {
-        errors.push_back({{output.option, 0, 0, 1}, std::move(message), ""});
-    };
-    for (std::size_t i = 0; i < outputs.size(); ++i) {
-        const OutputFile& output = outputs[i];
-        if (output.name.empty()) {
-            add_error(output, "the file name is empty");
-            continue;
-        }
-        if (output.name == "-") {
-            if (dash == Dash::is_refused)
-                add_error(output,
-                          "cannot write to standard output; name a file (./- if it is called '-')");
-            continue;
-        }
-        const std::size_t errors_before = errors.size();
-        std::error_code none;
-        const fs::path folder = end_of_links(output.name).parent_path();
-        if (fs::is_directory(output.name, none))
-            add_error(output, fmt::format("cannot write {}: this is a folder", output.name));
-        else if (output.source == NameSource::given && !fs::is_directory(folder, none))
-            add_error(output, fmt::format("cannot write {}: there is no folder {}", output.name,
-                                          folder.string()));
-        for (const std::string& input : inputs)
-            if (is_one_file(output.name, input))
-                add_error(output, fmt::format("writing '{}' would overwrite the input '{}'",
-                                              output.name, input));
-        for (std::size_t earlier = 0; earlier < i; ++earlier)
-            if (is_one_file(output.name, outputs[earlier].name))
-                add_error(output, fmt::format("'{}' is already the output of {}", output.name,
-                                              outputs[earlier].option));
-        if (errors.size() > errors_before) continue;
-        if (const std::optional<std::string> reason = reason_to_keep(output))
-            add_error(output, fmt::format("this would overwrite '{}', which {}; move that file "
-                                          "away, or choose another name for the output",
-                                          output.name, *reason));
-    }
+    for (std::size_t i = 0; i < outputs.size(); ++i)
+        for (const std::string& obstacle :
+             obstacles_to(outputs[i], inputs, {outputs.data(), i}, dash))
+            errors.push_back(about(outputs[i].option, obstacle));
     return errors;
 }
 

@@ -37,7 +37,7 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
     std::uint64_t hash = hash_text(command);
     for (const std::filesystem::path& name : files_named_by(command, directory))
         if (const Result<Bytes> file = host::read_file(Guest::copy_of(name)))
-            hash = combine(hash, hash_text(as_text(ByteView(*file))));
+            hash = combine(hash, hash_text(as_text(*file)));
     return digits_of(hash);
 }
 
@@ -159,7 +159,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     const Result<Adapter> raft = adapter_in_object(copy_of(file));
     if (!raft) return raft.errors();
     std::shared_ptr<Guest> guest(
-        new Guest(*raft, digits_of(hash_text(as_text(ByteView(*content)))), {.file = file}, terms));
+        new Guest(*raft, digits_of(hash_text(as_text(*content))), {.file = file}, terms));
     guest->raft_.has_only_one_server = guest->is_example_of_one_server();
     return guest;
 }

@@ -207,18 +207,19 @@ void Pool::collect(Batch& batch) {
     const std::optional<Death> death = batch.worker->death();  // before the last answers are read
     for (Worker::Answer& answer : batch.worker->receive())
         add_outcome(batch, std::move(answer), {});
-    if (!batch.is_complete && !death.has_value()) {
+    if (batch.is_complete) return release_worker(batch);
+    if (!death) {
         if (const auto cause = batch.worker->hang(options_.limits)) batch.worker->kill(*cause);
-    } else if (!batch.is_complete && !batch.worker->died_in_current_order()) {
-        start_worker(batch);
-    } else if (!batch.is_complete) {
+        return;
+    }
+    if (batch.worker->died_in_current_order()) {
         if (death->cause == Death::Cause::sleep && !batch.has_slept)
-            batch.has_slept = true;
+            batch.has_slept = true;  // the seed gets a second try
         else
             add_outcome(batch, {}, death);
-        if (!batch.is_complete) start_worker(batch);
     }
-    if (batch.is_complete) release_worker(batch);
+    if (batch.is_complete) return release_worker(batch);
+    start_worker(batch);
 }
 
 void Pool::add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death> death) {

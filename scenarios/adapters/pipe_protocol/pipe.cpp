@@ -121,7 +121,7 @@ void* start(ww_harness* harness, const ww_start* from) {
     out.number(server->number);
     write_start(out, *from);
     out.end();
-    execute_answer(*server->program, *server);
+    execute_answer(*server);
     return server.release();
 }
 
@@ -151,7 +151,7 @@ void step(void* to, const ww_event* event) {
     if (asks_for(WW_SUPPORTS_FILE_FAULTS))
         write_file_faults(out, {event->file_faults, event->file_fault_count});
     out.end();
-    execute_answer(*server.program, server);
+    execute_answer(server);
 }
 
 void status(void* of, ww_status* out) {

@@ -287,12 +287,12 @@ void execute_frames(Program& program, PipeServer& server) {
 
 }  // namespace
 
-void execute_answer(Program& program, PipeServer& server) {
-    program.send();
+void execute_answer(PipeServer& server) {
+    server.program->send();
     try {
-        execute_frames(program, server);
+        execute_frames(*server.program, server);
     } catch (...) {
-        program.stop();  // or the next run would read the rest of this answer
+        server.program->stop();  // or the next run would read the rest of this answer
         throw;
     }
 }

@@ -24,7 +24,7 @@ struct PipeServer {
 };
 
 // Sends the frames for the server, and executes its answer: actions, then its status.
-void execute_answer(Program& program, PipeServer& server);
+void execute_answer(PipeServer& server);
 
 ww_entry read_entry(FrameReader& frame);
 

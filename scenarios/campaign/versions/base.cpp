@@ -100,11 +100,10 @@ bool looks_like_version(std::string_view name) {
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
 std::string shipped_original_of(const std::string& adapter) {
     const Result<rafts::LibraryManifest> copy = rafts::manifest_of(adapter);
-    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
-    if (!copy || !names || copy->is_shipped()) return {};
-    for (const std::string& name : *names)
+    if (!copy || copy->is_shipped()) return {};
+    for (const std::string& name : rafts::shipped_libraries().value_or(Words()))
         if (const auto shipped = rafts::manifest_of(name);
-            shipped && shipped.value().library == copy->library)
+            shipped && shipped->library == copy->library)
             return name;
     return {};
 }
@@ -113,31 +112,23 @@ std::string title_of_commit(const std::string& name, const std::string& commit) 
     return fmt::format("{} ({:.7})", name, commit);
 }
 
-// The words for the two uses of an older version.
-struct VersionUse {
-    std::string_view option;
-    std::string_view noun;
-    std::string_view way_out;
-    bool is_compared = false;
-};
-constexpr VersionUse as_base{"--base", "the base", ", or test without one: --base none", true};
-constexpr VersionUse as_old_version{"--upgrade-from", "the old version", ""};
-
-// The older version that a user has named.
+// The older version that a user has named, and the words for its use.
 struct NamedVersion {
-    const std::string& name;
-    VersionUse use;
+    std::string name;
+    std::string option;
+    std::string_view noun;
+    std::string_view way_out{};  // ends the message about a version that doesn't work
+    bool is_compared = false;
 };
 
 class BaseOpener {
   public:
     BaseOpener(const NamedVersion& older, const Project& project, const SimulationOptions& options,
                host::Notifier& notifier)
-        : name_(older.name),
+        : older_(older),
           project_(project),
           changed_(options.guest),
           terms_(options.terms),
-          use_(older.use),
           notifier_(notifier) {}
 
     // Opens the base. Its name may be a git revision, a folder, a shared object, or a released
@@ -148,11 +139,11 @@ class BaseOpener {
         // application. Its tag v3.6.0 has nothing to do with the library.
         const bool is_of_registry =
             is_library_ && change_.checkout.empty() && looks_like_version(name_);
-        if (use_.is_compared || !is_of_registry)
+        if (older_.is_compared || !is_of_registry)
             if (const auto commit = commit_named(name_, folder_)) return open_revision(*commit);
         const bool is_change =
             fs::equivalent(name_, folder_, ignored) || fs::equivalent(name_, change_.file, ignored);
-        if (is_change && use_.is_compared)
+        if (is_change && older_.is_compared)
             return mistake(fmt::format("{} is the change itself", name_));
         if (fs::is_directory(name_, ignored)) {
             const BaseFiles files = files_of_folder();
@@ -165,9 +156,7 @@ class BaseOpener {
         return mistake(why_unknown());
     }
 
-    Diagnostic mistake(const std::string& message) const {
-        return about(std::string(use_.option), message);
-    }
+    Diagnostic mistake(const std::string& message) const { return about(older_.option, message); }
 
   private:
     // Opens a shared object or, if the changed version is a command, starts a program. Nobody knows
@@ -200,7 +189,7 @@ class BaseOpener {
         if (changed_->built() && changed_->built()->manifest.is_shipped() &&
             change_.checkout.empty())
             return {};
-        return [altered = std::move(altered), noun = use_.noun](const fs::path& file) {
+        return [altered = std::move(altered), noun = older_.noun](const fs::path& file) {
             if (!altered.contains(file)) return std::string();
             return fmt::format(
                 "{} would use {}, which belongs to the change; make all paths into the project "
@@ -219,7 +208,7 @@ class BaseOpener {
 
     // Opens the base at a commit. If that can't be built, an earlier release may take its place.
     Result<Base> open_revision(const std::string& commit) const {
-        if (use_.is_compared) warn_of_later_commits(commit);
+        if (older_.is_compared) warn_of_later_commits(commit);
         const Result<BaseFiles> files = files_of_commit(commit, folder_, notifier_);
         if (!files) return mistake(files.errors().front().message);
         Result<Base> base = base_from(open_in(*files), title_of_commit(name_, commit));
@@ -235,7 +224,7 @@ class BaseOpener {
     // Returns the newest release before the commit that can be built, if the project asks for that.
     std::optional<Base> open_release_before(const std::string& commit) const {
         constexpr std::size_t most_tries = 5;
-        if (project_.base_fallback.text != "release" || !use_.is_compared) return std::nullopt;
+        if (project_.base_fallback.text != "release" || !older_.is_compared) return std::nullopt;
         // "^@" means the parents, because the commit itself can't be built.
         std::vector<std::string> tags = releases_in(commit + "^@", folder_);
         if (tags.empty())
@@ -265,11 +254,11 @@ class BaseOpener {
     Result<Base> base_from(const OpenedRaft& raft, const std::string& title) const {
         if (raft) return Base{raft.value(), name_, title};
         const Diagnostic& error = raft.errors().front();
-        if (error.place.file == use_.option || error.place.line != 0) return raft.errors();
+        if (error.place.file == older_.option || error.place.line != 0) return raft.errors();
         const bool is_option = error.place.file.starts_with("--");
-        return mistake(fmt::format("{} {} doesn't work: {}{}; name another one{}", use_.noun, name_,
-                                   is_option ? "" : error.place.file + ": ", error.message,
-                                   use_.way_out));
+        return mistake(fmt::format("{} {} doesn't work: {}{}; name another one{}", older_.noun,
+                                   name_, is_option ? "" : error.place.file + ": ", error.message,
+                                   older_.way_out));
     }
 
     // Returns the files for a --base that is a folder. If the project is in repo/raft, and --base
@@ -327,8 +316,8 @@ class BaseOpener {
                 return mistake(
                     fmt::format("{} {} has none of this project's sources; name an "
                                 "earlier version of the project{}",
-                                use_.noun, name_, use_.way_out));
-            notifier_.note("{} has no {}, so it uses the one from the change", use_.noun,
+                                older_.noun, name_, older_.way_out));
+            notifier_.note("{} has no {}, so it uses the one from the change", older_.noun,
                            (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
@@ -356,13 +345,13 @@ class BaseOpener {
             return mistake(
                 fmt::format("{} would run {}, too, which a build has changed; let `build` "
                             "install nothing outside the project",
-                            use_.noun, file));
+                            older_.noun, file));
         copy.mark_whole();
         return guest;
     }
 
     Result<void> build(const BaseFiles& files, const ProjectCopy& copy) const {
-        notifier_.note("building {} in {}", use_.noun, copy.folder().string());
+        notifier_.note("building {} in {}", older_.noun, copy.folder().string());
         const std::string adapter = content_of(rafts::Guest::copy_of(change_.file));
         const auto build_watched = [&] {
             const FileWatch::Scope watch(objection_for(files, copy.top()));
@@ -371,7 +360,7 @@ class BaseOpener {
         if (const rafts::BuildOutcome outcome = build_watched(); !outcome)
             return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
                                        copy.folder().string(), outcome.places_text(),
-                                       use_.way_out));
+                                       older_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
         if (auto done = build_project(project_, notifier_); !done) return done;
@@ -382,7 +371,7 @@ class BaseOpener {
             return project_.build.mistake(
                 fmt::format("the change now has the code of {}, because this keeps files outside "
                             "the project; delete them, and build inside it",
-                            use_.noun));
+                            older_.noun));
         return {};
     }
 
@@ -414,7 +403,7 @@ class BaseOpener {
         OpenedRaft guest = build_with(raft.file);
         for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
             if (guest || adapter.empty() || adapter == raft.file) continue;
-            notifier_.note("that adapter doesn't fit {}; trying {}", use_.noun, adapter);
+            notifier_.note("that adapter doesn't fit {}; trying {}", older_.noun, adapter);
             guest = build_with(adapter);
         }
         return guest;
@@ -428,19 +417,19 @@ class BaseOpener {
         if (fs::equivalent(raft.file, change_.file, ignored))
             return about(
                 change_.file,
-                fmt::format("{} would load this file, too; give it a relative path", use_.noun));
+                fmt::format("{} would load this file, too; give it a relative path", older_.noun));
         if (!project_.build && !fs::exists(raft.file, ignored))
             return about(change_.file,
                          fmt::format("nothing builds this for {}; whitewater.toml needs a 'build'",
-                                     use_.noun));
+                                     older_.noun));
         return std::nullopt;
     }
 
-    const std::string& name_;
+    const NamedVersion& older_;
+    const std::string& name_ = older_.name;
     const Project& project_;
     std::shared_ptr<rafts::Guest> changed_;
     rafts::Guest::Terms terms_;
-    VersionUse use_;
     host::Notifier& notifier_;
     const RaftSource change_ = raft_of(project_);
     const bool is_library_ = !change_.file.empty() && rafts::names_library(change_.file);
@@ -470,7 +459,7 @@ Result<Base> open_older(const NamedVersion& older, const Project& project,
     } catch (const std::system_error& error) {
         return opener.mistake(
             fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder",
-                        older.use.noun, rafts::BuildCache::folder().string(), error.what()));
+                        older.noun, rafts::BuildCache::folder().string(), error.what()));
     }
 }
 
@@ -507,7 +496,9 @@ std::optional<Project> project_of(const RaftSource& raft) {
 // With --upgrade-from, the base is upgraded from the same version as the change.
 Result<Base> open_base(const std::string& name, const Project& project,
                        const SimulationOptions& options, host::Notifier& notifier) {
-    Result<Base> base = open_older({name, as_base}, project, options, notifier);
+    const NamedVersion older{name, "--base", "the base", ", or test without one: --base none",
+                             /*is_compared=*/true};
+    Result<Base> base = open_older(older, project, options, notifier);
     if (!base) return base;
     const OpenedRaft upgraded = base->guest->upgraded_like(*options.guest);
     if (!upgraded) return upgraded.errors();
@@ -517,7 +508,7 @@ Result<Base> open_base(const std::string& name, const Project& project,
 
 Result<Base> open_old_version(const std::string& name, const Project& project,
                               const SimulationOptions& options, host::Notifier& notifier) {
-    return open_older({name, as_old_version}, project, options, notifier);
+    return open_older({name, "--upgrade-from", "the old version"}, project, options, notifier);
 }
 
 }  // namespace whitewater::campaign

@@ -115,8 +115,7 @@ Result<void> confirm_build_of(const fs::path& file, const Project& project,
 
 // Leaves an adapter in its place if it finds libraries beside itself, or if the cache is read-only.
 void use_own_copy_of(const fs::path& file, host::Notifier& notifier) {
-    const Result<Bytes> bytes = host::read_file(file);
-    const std::string_view content = bytes ? as_text(*bytes) : "";
+    const std::string content = host::read_text(file).value_or("");
     if (!content.starts_with(start_of_elf) || has_any(content, {"$ORIGIN", "${ORIGIN}"})) return;
     const std::string name =
         fmt::format("built-{:016x}", hash_text(content, hash_text(file.filename().native())));

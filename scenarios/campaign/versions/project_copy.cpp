@@ -88,8 +88,7 @@ CopyPlan files_of(const BaseFiles& version) {
 
 std::string content_of(const fs::path& file) {
     if (fs::is_symlink(file)) return fs::read_symlink(file);
-    const Result<Bytes> bytes = host::read_file(file);
-    return std::string(bytes ? as_text(*bytes) : "");  // copying reports the error
+    return host::read_text(file).value_or("");  // copying reports the error
 }
 
 bool shares_a_source(const fs::path& project, const fs::path& prefix, const CopyPlan& plan) {

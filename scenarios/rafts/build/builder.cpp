@@ -24,10 +24,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Tells whether a library's checkout has changed since its last build.
-//
-// Hashes what a build may read from a checkout. A needless build costs seconds, but a missed one
-// tests the wrong code, so each doubt counts as a change.
+// The next functions hash what a build may read from a checkout. A needless build costs seconds,
+// but a missed one tests the wrong code, so each doubt counts as a change.
 
 bool exists_outside(const fs::path& path, const fs::path& top) {
     std::error_code is_missing;
@@ -167,13 +165,24 @@ std::optional<std::uint64_t> hash_of_inputs(const LibraryManifest& manifest,
                                  request.has_coverage, toolchain));
 }
 
+// Returns build_environment(), and assignments that pass --jobs to CMake, Cargo, and Go. The name
+// of a cached build leaves out the latter, because it is valid for any number of jobs.
+std::string variables_of_build() {
+    std::string assignments;
+    // A user who has set the variable keeps it, because --jobs 32 may be right for the runs,
+    // although 32 compilers would need too much memory.
+    for (const char* variable : {"CMAKE_BUILD_PARALLEL_LEVEL", "CARGO_BUILD_JOBS", "GOMAXPROCS"})
+        if (jobs_of_builds != 0)
+            assignments += fmt::format("{0}=\"${{{0}:-{1}}}\" ", variable, jobs_of_builds);
+    return assignments + build_environment();
+}
+
 std::string builder_command(const LibraryManifest& manifest,
                             const std::vector<std::string>& arguments) {
     std::error_code ignored;
     const fs::path program = fs::read_symlink("/proc/self/exe", ignored);
-    const std::string variables = limit_of_builds() + build_environment();
-    std::string command = fmt::format("{} WHITEWATER={} {}", variables, shell_word(program),
-                                      shell_word(manifest.builder));
+    std::string command = fmt::format("{} WHITEWATER={} {}", variables_of_build(),
+                                      shell_word(program), shell_word(manifest.builder));
     for (const std::string& argument : arguments) command += " " + shell_word(argument);
     return command;
 }
@@ -225,12 +234,10 @@ std::string build_environment() {
 
 BuildOutcome run_build(const std::string& script, const fs::path& folder,
                        host::Notifier& notifier) {
-    const std::string variables = limit_of_builds() + build_environment();
     // Without pipefail, `make | tee log` would succeed, and leave the previous Raft to be tested.
-    return run_build_command(
-        folder,
-        fmt::format("(export {}; bash -e -o pipefail -c {})", variables, single_quoted(script)),
-        notifier);
+    const std::string shell = "bash -e -o pipefail -c " + single_quoted(script);
+    return run_build_command(folder, fmt::format("(export {}; {})", variables_of_build(), shell),
+                             notifier);
 }
 
 std::optional<std::string> run_builder(const LibraryManifest& manifest,

@@ -27,8 +27,7 @@ std::optional<CoveredFunction> function_in(const std::string& row) {
 
 Result<std::vector<CoveredFunction>> functions_in(std::string_view table) {
     std::vector<CoveredFunction> functions;
-    std::istringstream rows{std::string(table)};
-    for (std::string row; std::getline(rows, row);) {
+    for (const std::string& row : split_at_each(table, '\n')) {
         const std::optional<CoveredFunction> function = function_in(row);
         if (!function)
             return about("--coverage", fmt::format("the builder printed the wrong line '{}'", row));

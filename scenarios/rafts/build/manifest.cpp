@@ -58,13 +58,13 @@ fs::path builder_named(const std::string& name, const fs::path& folder) {
 // key, so that an error can say which field is missing or has the wrong type.
 template <class Read>
 Result<void> read_manifest(const std::string& file, const Read& read) {
-    const Result<Bytes> text = host::read_file(file, largest_manifest);
+    const Result<std::string> text = host::read_text(file, largest_manifest);
     if (!text) return text.errors();
-    // read_file() stops soon after the limit, but reports no error for that.
+    // read_text() stops soon after the limit, but reports no error for that.
     if (text->size() > largest_manifest) return about(file, "it has more than 64 KiB");
     std::string place;  // the field that is being read
     try {
-        const auto json = scenarios::parse_json(as_text(ByteView(*text)));
+        const auto json = scenarios::parse_json(*text);
         if (json.contains("format") && json["format"] != manifest_format)
             return about(file, fmt::format("\"format\" is {}, but this Whitewater reads only {}",
                                            json["format"].dump(), manifest_format));
@@ -149,8 +149,7 @@ Result<std::vector<std::string>> field_of_manifest(const std::string& name) {
 }
 
 Result<std::vector<std::string>> shipped_libraries() {
-    const Result<std::vector<std::string>> folders =
-        host::entries_of(host::installed_folder("guests"));
+    const auto folders = host::entries_of(host::installed_folder("guests"));
     if (!folders) return folders.errors();
     std::vector<std::string> names;
     std::error_code ignored;

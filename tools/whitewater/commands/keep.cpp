@@ -35,13 +35,13 @@ void check_keep_options(const Parsed& parsed) {
 
 // Keeps each named failure. Each may add to whitewater.toml, so the project is read again for the
 // next.
-std::vector<Diagnostic> keep_each(const Parsed& parsed) {
+Result<void> keep_each(const Parsed& parsed) {
     for (const std::string& folder : parsed.files) {
         const Result<scenarios::Project> project = campaign::project_here();
         if (!project) return project.errors();
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
                                   text_of(parsed, "link"), !parsed.has("no-shrink")};
-        if (auto errors = keep_failure(*project, request); !errors.empty()) return errors;
+        if (auto kept = keep_failure(*project, request); !kept) return kept;
         if (host::is_interrupted()) break;
     }
     return {};
@@ -79,9 +79,9 @@ int keep_command(const Words& words) {
 
     // Without a lock, a second command at the same time would replace the entry of the first.
     const campaign::ProjectLock lock(or_refuse(campaign::project_here()), console());
-    const std::vector<Diagnostic> errors = keep_each(parsed);
+    const Result<void> kept = keep_each(parsed);
     if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    return errors.empty() ? 0 : report_errors(errors);
+    return kept ? 0 : report_errors(kept.errors());
 }
 
 }  // namespace whitewater::tools

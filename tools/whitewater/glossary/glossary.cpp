@@ -30,7 +30,7 @@ namespace whitewater::tools {
 
 namespace {
 
-// The entries of `whitewater explain` about writing scenarios.
+using Glossary = std::vector<GlossaryEntry>;
 
 constexpr const char* syntax_notation =
     "A and B are servers, D is a duration, N a number, and P a percentage.\n"
@@ -61,10 +61,10 @@ std::string without_link_targets(std::string text) {
 // Returns the rows of language.md that describe syntax, which are those that begin with a backtick.
 // Returns none if the manual isn't installed.
 std::vector<SyntaxRow> read_syntax_rows() {
-    const Result<Bytes> page = host::read_file(host::installed_folder("docs") / "language.md");
+    const auto page = host::read_text(host::installed_folder("docs") / "language.md");
     std::vector<SyntaxRow> rows;
     std::string table;  // the first cell of the current table's header; empty outside of a table
-    for (std::string line : split_at_each(page ? as_text(*page) : "", '\n')) {
+    for (std::string line : split_at_each(page.value_or(""), '\n')) {
         if (!line.starts_with('|')) {
             table.clear();
         } else if (table.empty()) {
@@ -122,10 +122,10 @@ std::vector<InstalledScenario> installed_scenarios(const std::string& folder) {
 }
 
 // Returns a page for each topic of the language, such as "conditions", and for each recipe.
-std::vector<GlossaryEntry> entries_of_topics_and_recipes() {
-    std::vector<GlossaryEntry> entries = {
-        entry_of_table("setup", "Setting"), entry_of_table("steps", "Step"),
-        entry_of_table("selectors", "Selector"), entry_of_table("conditions", "Condition")};
+Glossary entries_of_topics_and_recipes() {
+    Glossary entries = {entry_of_table("setup", "Setting"), entry_of_table("steps", "Step"),
+                        entry_of_table("selectors", "Selector"),
+                        entry_of_table("conditions", "Condition")};
     std::string list = "recipes: short scenarios to copy\n\n";
     for (const InstalledScenario& recipe : installed_scenarios("@recipes")) {
         list += fmt::format("  {}\n      {}\n", recipe.name, recipe.comment);
@@ -142,8 +142,8 @@ std::vector<GlossaryEntry> entries_of_topics_and_recipes() {
 }
 
 // Returns an entry for each planted bug.
-std::vector<GlossaryEntry> entries_of_planted_bugs() {
-    std::vector<GlossaryEntry> entries;
+Glossary entries_of_planted_bugs() {
+    Glossary entries;
     for (const InstalledScenario& bug : installed_scenarios("@bugs")) {
         const std::string remedy = fmt::format(
             "The setup line 'mutation {0}' enables it in Whitewater's own Raft. To see it fail:\n"
@@ -163,13 +163,10 @@ std::string page_of_keyword(const std::string& word) {
         if (has_keyword(row.syntax, word)) page += row.text();
     if (page.empty()) return {};
     page = fmt::format("In a scenario:\n{}\n{}", page, syntax_notation);
-    if (const std::vector<std::string> examples = scenarios::examples_like({word});
-        !examples.empty())
+    if (const Words examples = scenarios::examples_like({word}); !examples.empty())
         page += fmt::format("\nFor example:\n  {}\n", fmt::join(examples, "\n  "));
     return page;
 }
-
-using Glossary = std::vector<GlossaryEntry>;
 
 // Returns the clause with a capital letter and a period. A first word such as send() keeps its
 // small letter.
@@ -361,15 +358,14 @@ std::string with_tables_flattened(std::string_view markdown) {
 
 // Adds each installed adapter with its README, and the options that the README lists.
 void add_adapter_entries(Glossary& entries) {
-    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
-    for (const std::string& name : names ? *names : std::vector<std::string>{}) {
+    for (const std::string& name : rafts::shipped_libraries().value_or(Words())) {
         const std::string folder = name.substr(1);  // "etcd" for "@etcd"
-        const auto file = host::read_file(host::installed_folder("guests") / folder / "README.md");
-        if (!file) continue;
-        const std::string_view readme = as_text(ByteView(file.value()));
+        const auto readme =
+            host::read_text(host::installed_folder("guests") / folder / "README.md");
+        if (!readme) continue;
         entries.push_back(
-            {.word = name, .kind = "an adapter", .page = with_tables_flattened(readme)});
-        for (const auto& [options, cells] : table_in(readme, "|Option|Default|Others|Meaning|"))
+            {.word = name, .kind = "an adapter", .page = with_tables_flattened(*readme)});
+        for (const auto& [options, cells] : table_in(*readme, "|Option|Default|Others|Meaning|"))
             for (const std::string& option : options)
                 entries.push_back({option, "an option of " + name,
                                    fmt::format("{} Values: {} (the default), {}.", cells[3],
@@ -421,10 +417,9 @@ const Glossary& glossary() {
         add_verdicts_and_exemptions(entries);
         add_adapter_entries(entries);
         add_roles_and_messages(entries);
-        for (const Glossary& more : {entries_of_topics_and_recipes(), entries_of_planted_bugs()})
-            entries.append_range(more);
-        const Glossary terms = entries_of_terms(entries);
-        entries.insert_range(entries.begin(), terms);
+        entries.append_range(entries_of_topics_and_recipes());
+        entries.append_range(entries_of_planted_bugs());
+        entries.insert_range(entries.begin(), entries_of_terms(entries));
         return entries;
     }();
     return whole;

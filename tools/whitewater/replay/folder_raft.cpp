@@ -88,8 +88,7 @@ Result<void> add_saved_old_version(const FailureFile& file, const Parsed& parsed
                                    CommandOptions& options) {
     const std::string& name = file.saved.source.upgrade_from;
     if (name.empty() || !mixes_versions(file.scenario)) return {};
-    const Result<std::string> found = campaign::directory_of(file.saved, file.folder);
-    const fs::path directory = found ? *found : ".";
+    const fs::path directory = campaign::directory_of(file.saved, file.folder).value_or(".");
     if (options.upgrade_from.empty()) {
         std::error_code ignored;
         const bool is_there = fs::exists(directory / name, ignored);

@@ -69,12 +69,7 @@ class Replay {
         if (host::is_interrupted()) {
             summary.note_early_end(Verdict::interrupted, "replay it again");
         } else {
-            const campaign::Seeds seed{result.seed, result.seed};
-            std::string command =
-                failure_.is_trace
-                    ? campaign::command_to_replay(options_.simulation, failure_.trace_file)
-                    : campaign::command_to_run(options_.simulation, shown.source.file, seed);
-            if (failure_.saved.is_of_property()) command = printable(failure_.saved.test_command);
+            const std::string command = command_for(shown, result.seed);
             show(shown, result, command);
             campaign::RunRecord record = campaign::record_of({result.seed}, {result});
             if (record.has_failed())
@@ -97,45 +92,52 @@ class Replay {
         const Scenario& shrunk = options_.scenarios.back();
         std::optional<RunResult> shrunk_result;
         // Without a shrunk run, `shrunk_` stands for the original, too.
-        if (shrunk_.trace_file != failure_.trace_file)
-            shrunk_result = campaign::result_in_new_process(shrunk, options_.simulation);
+        if (shrunk_.trace_file != failure_.trace_file) shrunk_result = run_once(shrunk);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
-        const bool is_of_step = failure_.saved.is_of_step();
-        if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
-            result = campaign::result_in_new_process(shown, options_.simulation);
+        if (!shrunk_result || !has_saved_failure(*shrunk_result) || failure_.saved.is_of_step()) {
+            result = run_once(shown);
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
             if (seems_gone && !failure_.saved.finding.id.empty())
                 try_other_scenarios(shown, result);
             if (!has_saved_failure(result) && forget_undeclared()) {
-                result = campaign::result_in_new_process(shown, options_.simulation);
-                if (shrunk_result)
-                    shrunk_result = campaign::result_in_new_process(shrunk, options_.simulation);
+                result = run_once(shown);
+                if (shrunk_result) shrunk_result = run_once(shrunk);
             }
             if (is_gone_ && result.verdict == Verdict::vacuous) count_as_passed(result);
             if (!shrunk_result) return false;
-            // The shrunk run may stand in only if both runs have the saved failure, or both pass.
-            if (has_saved_failure(result)) {
-                if (!has_saved_failure(*shrunk_result)) {
-                    remark_ =
-                        "the shrunk run no longer fails in this way, but a variant of it does\n";
-                    return false;
-                }
-            } else if (result.verdict != Verdict::passed ||
-                       shrunk_result->verdict != Verdict::passed) {
-                return false;
-            }
+            if (has_saved_failure(result) && !has_saved_failure(*shrunk_result))
+                remark_ = "the shrunk run no longer fails in this way, but a variant of it does\n";
+            if (!agree(result, *shrunk_result)) return false;
         }
         shown = shrunk;
         result = *shrunk_result;
         return true;
     }
 
+    // Returns the command that repeats the run.
+    std::string command_for(const Scenario& scenario, std::uint64_t seed) const {
+        if (failure_.saved.is_of_property()) return printable(failure_.saved.test_command);
+        if (failure_.is_trace)
+            return campaign::command_to_replay(options_.simulation, failure_.trace_file);
+        return campaign::command_to_run(options_.simulation, scenario.source.file, {seed, seed});
+    }
+
+    RunResult run_once(const Scenario& scenario) const {
+        return campaign::result_in_new_process(scenario, options_.simulation);
+    }
+
+    // Returns true if both runs have the saved failure, or both pass.
+    bool agree(const RunResult& original, const RunResult& shrunk) const {
+        if (has_saved_failure(original)) return has_saved_failure(shrunk);
+        return original.verdict == Verdict::passed && shrunk.verdict == Verdict::passed;
+    }
+
     // We lack the test's code. But a run with the same fingerprint shows that code the same things.
     RunResult result_for_property(const Scenario& scenario) {
-        RunResult result = campaign::result_in_new_process(scenario, options_.simulation);
+        RunResult result = run_once(scenario);
         if (was_interrupted(result)) return result;
         if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
             remark_ = "this run is identical to the one in which the test's property failed\n";

@@ -49,6 +49,12 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     return failure;
 }
 
+Result<FailureFile> read_from_scenario(const Bytes& bytes, const std::string& file) {
+    Result<Scenario> scenario = scenarios::parse_with_hints(as_text(bytes), file);
+    if (!scenario) return scenario.errors();
+    return FailureFile{std::move(*scenario), {}, {}, {}};
+}
+
 Result<FailureFile> read_from_folder(const scenarios::FailureFolder& folder, const Words& setup,
                                      const std::optional<campaign::Seeds>& seeds) {
     if (const std::string lacking = folder.lack(); !lacking.empty())
@@ -87,27 +93,18 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     const host::ScenarioFile& file = files->front();
     const Result<Bytes> bytes = host::read_input(file.path);
     if (!bytes) return bytes.errors();
-    const bool is_trace = tools::is_trace(*bytes);
-    Result<FailureFile> failure = FailureFile{};
-    if (is_trace) {
-        failure = read_from_trace(*bytes, file.name, seeds);
-    } else if (Result<Scenario> parsed = scenarios::parse_with_hints(as_text(*bytes), file.name)) {
-        for (const Diagnostic& warning : warnings_about(*parsed))
-            if (!scenarios::FailureFolder(std::filesystem::path(file.path).parent_path())
-                     .is_complete())
-                print_diagnostic(warning);
-        failure.value().scenario = std::move(*parsed);
-    } else {
-        return parsed.errors();
-    }
+    const bool is_saved =
+        scenarios::FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
+    Result<FailureFile> failure = is_trace(*bytes) ? read_from_trace(*bytes, file.name, seeds)
+                                                   : read_from_scenario(*bytes, file.name);
     if (!failure) return failure;
     Scenario& scenario = failure->scenario;
-    scenario.source.is_of_failure =
-        is_trace ||
-        scenarios::FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
+    if (!failure->is_trace && !is_saved)
+        for (const Diagnostic& warning : warnings_about(scenario)) print_diagnostic(warning);
+    scenario.source.is_of_failure = failure->is_trace || is_saved;
     if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
-    if (!is_trace) failure->seeds = seeds.value_or(campaign::own_seeds(scenario));
+    if (!failure->is_trace) failure->seeds = seeds.value_or(campaign::own_seeds(scenario));
     return failure;
 }
 
@@ -162,18 +159,17 @@ std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Execut
     }
     if (found || executor.is_interrupted()) return found;
     const std::string& name = file.scenario.source.file;
+    const std::string seeds = campaign::to_text(file.seeds);
     if (file.seeds.first != file.seeds.last)
-        print_err("{}: no run of {} fails, so there is nothing to shrink\n", name,
-                  campaign::to_text(file.seeds));
+        print_err("{}: no run of {} fails, so there is nothing to shrink\n", name, seeds);
     else if (last && last->verdict != Verdict::passed)
-        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, campaign::to_text(file.seeds),
-                  name_of(last->verdict), last->findings.front().sentence);
+        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, seeds, name_of(last->verdict),
+                  last->findings.front().sentence);
     else if (last && !last->advice().empty())
-        print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name,
-                  campaign::to_text(file.seeds), last->advice().front().id);
+        print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name, seeds,
+                  last->advice().front().id);
     else
-        print_err("{}: {} passes, so there is nothing to shrink\n", name,
-                  campaign::to_text(file.seeds));
+        print_err("{}: {} passes, so there is nothing to shrink\n", name, seeds);
     return std::nullopt;
 }
 

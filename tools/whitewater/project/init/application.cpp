@@ -36,7 +36,6 @@ const char* how_to_force_snapshots(const RaftDependency& library) {
 // if the server imports no Raft that we know. The caller may replace the first step.
 NewProject advice_for_go_server(const RaftDependency& library, const std::string& adapter) {
     NewProject project{
-        .files = {},
         .about =
             "Whitewater can test your server end to end, with its own storage and network code. It "
             "is NOT tested until you connect it.",
@@ -89,12 +88,10 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
             folder.string());
     }
     const std::string quoted_library = library.name.empty() ? "" : '"' + library.name + '"';
-    for (const auto& [name, source] : templates) {
-        const Result<std::string> text =
-            changed_copy(source, {{"{library}", quoted_library}, {"{module}", go_module()}});
-        if (!text) return text.errors();
-        project.files.emplace_back(name, *text);
-    }
+    const auto files =
+        changed_copies(templates, {{"{library}", quoted_library}, {"{module}", go_module()}});
+    if (!files) return files.errors();
+    project.files = *files;
     std::error_code none;
     if (!fs::exists("whitewater/.gitignore", none))
         project.files.emplace_back("whitewater/.gitignore", "/server\n");
@@ -112,29 +109,24 @@ Result<NewProject> project_for_go_fsm(const GoPackages& packages) {
         return about("--kind", "no type of this module has the method Apply(*raft.Log)");
     const GoPackage& package = found->second;
     const std::string test = (fs::path(package.folder) / "whitewater_test.go").lexically_normal();
-    NewProject project{
-        .files = {},
+    TextPairs templates{{test, "skeletons/fsm_test.go.in"}};
+    for (const std::string name : {"fsmtest.go", "object.go", "report.go", "trial.go"})
+        templates.emplace_back("whitewater/fsmtest/" + name, "go/fsmtest/" + name);
+    const Result<TextPairs> files = changed_copies(
+        templates,
+        {{"{module}", go_module()}, {"{package}", package.name}, {"{type}", package.fsm}});
+    if (!files) return files.errors();
+    return NewProject{
+        .files = *files,
         .about = fmt::format("Your FSM {} is NOT tested until you finish its test.", package.fsm),
         .next_steps = {"Run 'go get pgregory.net/rapid@v1.3.0 github.com/davecgh/go-spew@v1.1.1'.",
                        fmt::format("Fill in the three TODOs of {}.", test),
                        "Run 'go test ./...', and commit these files."},
         .guide = "services.md#go"};
-    TextPairs templates{{test, "skeletons/fsm_test.go.in"}};
-    for (const std::string name : {"fsmtest.go", "object.go", "report.go", "trial.go"})
-        templates.emplace_back("whitewater/fsmtest/" + name, "go/fsmtest/" + name);
-    for (const auto& [name, source] : templates) {
-        const Result<std::string> text = changed_copy(
-            source,
-            {{"{module}", go_module()}, {"{package}", package.name}, {"{type}", package.fsm}});
-        if (!text) return text.errors();
-        project.files.emplace_back(name, *text);
-    }
-    return project;
 }
 
 Result<NewProject> project_for_state_machine(const RaftDependency& library) {
     const NewProject project{
-        .files = {},
         .about = fmt::format("This looks like an application of {}. Your server is NOT tested yet: "
                              "these settings run only that library. End-to-end tests need a server "
                              "in Go, but Whitewater can test your state machine and its snapshots.",

@@ -34,10 +34,10 @@ TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
 // a row's key "steps" replace the others.
 Result<std::vector<Language>> read_languages(SkeletonKind kind) {
     const std::string file = host::installed_folder("guests") / "skeletons/languages.json";
-    const Result<Bytes> text = host::read_file(file);
+    const Result<std::string> text = host::read_text(file);
     if (!text) return text.errors();
     try {
-        const auto table = scenarios::parse_json(as_text(ByteView(*text)));
+        const auto table = scenarios::parse_json(*text);
         std::vector<Language> languages;
         for (const auto& item : table.items()) {
             nlohmann::ordered_json row = item.value();
@@ -69,11 +69,10 @@ const Language* language_of_project(const std::vector<Language>& languages) {
     const Language* best = nullptr;
     std::pair<bool, std::ptrdiff_t> highest{false, 0};
     for (const Language& language : languages) {
-        bool has_marker = false;
-        std::ptrdiff_t sources = 0;
         std::error_code none;
-        for (const std::string& marker : language.markers)
-            if (fs::exists(marker, none)) has_marker = true;
+        const bool has_marker = std::ranges::any_of(
+            language.markers, [&](const auto& file) { return fs::exists(file, none); });
+        std::ptrdiff_t sources = 0;
         for (const std::string& ending : language.endings)
             sources += std::ranges::count_if(
                 paths, [&](const auto& path) { return path.native().ends_with(ending); });
@@ -93,12 +92,12 @@ std::string folder_of_lab() {
     std::tuple<bool, std::size_t, fs::path> best;
     for (const fs::path& path : paths_in_project()) {
         if (path.filename() != "raft.go") continue;
-        const Result<Bytes> file = host::read_file(path, 1 << 20);
+        const std::string source = source_text(path);
         // Many Rafts have a raft.go, but only the lab's imports the course's package labrpc.
-        if (!file || !as_text(ByteView(*file)).contains("labrpc\"")) continue;
+        if (!source.contains("labrpc\"")) continue;
         const fs::path name = path.parent_path().filename();
         const bool has_name_of_course = name == "raft" || name == "raft1";
-        best = std::max(best, {has_name_of_course, file->size(), path.parent_path()});
+        best = std::max(best, {has_name_of_course, source.size(), path.parent_path()});
     }
     return std::get<fs::path>(best).lexically_normal();
 }
@@ -124,11 +123,20 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
 // Fills in the templates of guests/skeletons.
 
 Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
-    const Result<Bytes> bytes = host::read_file(host::installed_folder("guests") / source);
-    if (!bytes) return bytes.errors();
-    std::string text(as_text(ByteView(*bytes)));
-    for (const auto& [old, with] : changes) text = replace_all(text, old, with);
+    Result<std::string> text = host::read_text(host::installed_folder("guests") / source);
+    if (!text) return text;
+    for (const auto& [old, with] : changes) *text = replace_all(*text, old, with);
     return text;
+}
+
+Result<TextPairs> changed_copies(const TextPairs& templates, const TextPairs& changes) {
+    TextPairs files;
+    for (const auto& [name, source] : templates) {
+        const Result<std::string> text = changed_copy(source, changes);
+        if (!text) return text.errors();
+        files.emplace_back(name, *text);
+    }
+    return files;
 }
 
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {

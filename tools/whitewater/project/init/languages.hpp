@@ -23,8 +23,7 @@ enum class SkeletonKind : std::uint8_t { usual, steps, server, service };
 // edited copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
 struct Language {
     std::string name;
-    std::vector<std::string>
-        markers;  // files at the top of a project that decide for this language
+    std::vector<std::string> markers;  // files at the top of a project that imply this language
     std::vector<std::string> endings;  // the extensions of its source files
     std::string folder;                // where the skeleton goes in the project
     TextPairs files_to_copy;           // each file in `folder`, and its source in guests/
@@ -47,7 +46,7 @@ std::string folder_of_lab();
 // A plan of new files, and the templates in guests/ from which they are made.
 
 struct NewProject {
-    TextPairs files;    // relative paths and contents; whitewater.toml, if any, is the last
+    TextPairs files{};  // relative paths and contents; whitewater.toml, if any, is the last
     std::string about;  // a sentence that says which Raft `whitewater test` will run
     std::vector<std::string> next_steps;
     std::string guide;                    // a page of the manual
@@ -58,6 +57,9 @@ struct NewProject {
 
 // Returns a file of guests/, with the changes made in their order.
 Result<std::string> changed_copy(const std::filesystem::path& source, const TextPairs& changes);
+
+// Returns the files that `templates` names, each as a changed copy of its source in guests/.
+Result<TextPairs> changed_copies(const TextPairs& templates, const TextPairs& changes);
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values);

@@ -81,7 +81,6 @@ Result<TextPairs> adapter_for_fork(const rafts::LibraryManifest& library, const 
 Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
-        .files = {},
         .about = fmt::format("This looks like a checkout of {}, which has a bundled adapter.",
                              library.library),
         .next_steps =
@@ -121,7 +120,6 @@ Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
 // their own Raft.
 Result<NewProject> project_with_skeleton(const Language& language) {
     NewProject project{
-        .files = {},
         .about = "Your Raft is NOT tested yet: the adapter runs a small example in its place.",
         .next_steps = {"Run 'whitewater test' to see the example pass.", language.advice,
                        "Run 'whitewater test' again, and commit these files."},
@@ -182,13 +180,12 @@ Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kin
 }
 
 // Adds the way out of a wrong guess.
-Result<NewProject> as_guess(const Result<NewProject>& plan, const std::string& other_case,
+Result<NewProject> as_guess(Result<NewProject> project, const std::string& other_case,
                             const std::string& language) {
-    if (!plan) return plan;
-    NewProject project = plan.value();
-    project.about +=
-        fmt::format("\nIf {}, delete these files, and run 'whitewater init --language {}'.",
-                    other_case, language);
+    if (project)
+        project->about +=
+            fmt::format("\nIf {}, delete these files, and run 'whitewater init --language {}'.",
+                        other_case, language);
     return project;
 }
 

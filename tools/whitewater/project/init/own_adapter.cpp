@@ -31,8 +31,7 @@ void drop_command_of_kit(std::string& manifest) {
 }
 
 // Adds the files of the folder `source` and its subfolders to the project, below `target`.
-std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& target,
-                                   NewProject& project) {
+Result<void> add_copies(const fs::path& source, const fs::path& target, NewProject& project) {
     const Result<std::vector<std::string>> entries = host::entries_of(source);
     if (!entries) return entries.errors();
     std::error_code none;
@@ -40,17 +39,15 @@ std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& targe
         const fs::path name = entry.filename();
         if (!belongs_in_copy(name)) continue;
         if (fs::is_directory(entry, none)) {
-            std::vector<Diagnostic> errors = add_copies(entry, target / name, project);
-            if (!errors.empty()) return errors;
+            if (auto added = add_copies(entry, target / name, project); !added) return added;
             continue;
         }
-        const Result<Bytes> bytes = host::read_file(entry);
-        if (!bytes) return bytes.errors();
-        std::string text(as_text(ByteView(*bytes)));
-        if (name == "library.json") drop_command_of_kit(text);
-        project.files.emplace_back(target / name, text);
+        Result<std::string> text = host::read_text(entry);
+        if (!text) return text.errors();
+        if (name == "library.json") drop_command_of_kit(*text);
+        project.files.emplace_back(target / name, *text);
         // Only the text is copied, so `init` has to make a script executable again.
-        if (text.starts_with("#!/")) project.programs.push_back(target / name);
+        if (text->starts_with("#!/")) project.programs.push_back(target / name);
         // Many crates ignore all lock files, but the adapter's pins its dependencies.
         if (name == "Cargo.lock")
             project.files.emplace_back(target / ".gitignore", "!/Cargo.lock\n/target\n");
@@ -87,7 +84,6 @@ Result<NewProject> project_with_copy(const std::string& settings) {
     if (!new_settings) return new_settings.errors();
 
     NewProject project{
-        .files = {},
         .about = fmt::format("This project now has its own copy of {}. Upgrades of Whitewater "
                              "won't change it.",
                              raft.text),
@@ -95,8 +91,8 @@ Result<NewProject> project_with_copy(const std::string& settings) {
                        fmt::format("Port those files in {}.", own_adapter_folder),
                        "Commit that folder and whitewater.toml together with your change."},
         .guide = "libraries.md"};
-    const auto errors = add_copies(library->folder, own_adapter_folder, project);
-    if (!errors.empty()) return errors;
+    const Result<void> copied = add_copies(library->folder, own_adapter_folder, project);
+    if (!copied) return copied.errors();
     project.files.emplace_back(scenarios::project_file, *new_settings);
     return project;
 }

@@ -37,9 +37,7 @@ std::vector<fs::path> paths_in_project() {
 
 std::string source_text(const fs::path& file) {
     std::error_code none;
-    if (!fs::is_regular_file(file, none)) return "";
-    const Result<Bytes> bytes = host::read_file(file, 1 << 20);
-    return bytes ? std::string(as_text(ByteView(*bytes))) : "";
+    return fs::is_regular_file(file, none) ? host::read_text(file, 1 << 20).value_or("") : "";
 }
 
 }  // namespace whitewater::tools::init

@@ -187,8 +187,8 @@ std::string old_version_in_project(const scenarios::FailureFolder& folder,
     const Result<scenarios::SavedVerdict> saved = campaign::read_verdict(folder);
     if (!saved) return {};
     const std::string& name = saved->source.upgrade_from;
-    const Result<std::string> directory = campaign::directory_of(*saved, folder.path());
-    const fs::path path = fs::path(directory ? *directory : ".") / name;
+    const fs::path path =
+        fs::path(campaign::directory_of(*saved, folder.path()).value_or(".")) / name;
     std::error_code ignored;
     if (name.empty() || !fs::exists(path, ignored)) return name;
     return fs::proximate(path, project.path_of("."), ignored);

@@ -86,9 +86,7 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
 // Removes the temporary folders of write_folder(), including those that a killed process has left.
 // REQUIRES: the project is locked.
 void remove_unfinished(const std::string& parent) {
-    const Result<std::vector<std::string>> entries = host::entries_of(parent);
-    if (!entries) return;
-    for (const fs::path path : *entries) {
+    for (const fs::path path : host::entries_of(parent).value_or(Words())) {
         const std::string name = path.filename();
         const bool is_unfinished =
             name.starts_with(unfinished_prefix) &&
@@ -123,6 +121,19 @@ bool add_missing(const scenarios::FailureFolder& folder, const PortableFiles& fi
     });
 }
 
+// Returns an error if `whitewater test` couldn't repeat the failure of this folder in the project.
+Result<void> check_fit(const scenarios::Project& project, const KeptExample& example,
+                       const std::string& folder) {
+    // A property or a state machine is code in the user's unit test.
+    if (const auto saved = campaign::read_verdict(scenarios::FailureFolder(folder)))
+        if (const auto error = campaign::error_for_property(*saved, folder)) return *error;
+    for (const scenarios::Scenario& form : example.forms)
+        if (form.setup.application) return scenarios::missing_features(form);
+    if (!example.raft.empty() || raft_of(project).is_empty()) return {};
+    return about(folder,
+                 "this is a failure of Whitewater's own Raft, but the project has another one");
+}
+
 }  // namespace
 
 std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent) {
@@ -134,22 +145,10 @@ std::string folder_named_after(const scenarios::Finding& finding, const std::str
 // Copies a failure's folder into the project, so that `whitewater test` reruns it, and with a
 // reason also lists it as known. If the project has this very run already, nothing is copied. If
 // the requested name is taken, the run becomes a further example of that failure.
-std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
-                                     const KeepRequest& request) {
+Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& request) {
     const Result<KeptExample> example = scenarios::read_example(request.folder);
     if (!example) return example.errors();
-    // A property or a state machine is code in the user's unit test, which `whitewater test`
-    // doesn't run.
-    if (const Result<scenarios::SavedVerdict> saved =
-            campaign::read_verdict(scenarios::FailureFolder(request.folder)))
-        if (const auto error = campaign::error_for_property(*saved, request.folder))
-            return {*error};
-    for (const scenarios::Scenario& form : example->forms)
-        if (form.setup.application) return scenarios::missing_features(form);
-    if (example->raft.empty() && !raft_of(project).is_empty())
-        return {
-            about(request.folder,
-                  "this is a failure of Whitewater's own Raft, but the project has another one")};
+    if (auto fits = check_fit(project, *example, request.folder); !fits) return fits;
     const Result<std::vector<KeptFailure>> kept_failures = read_kept_failures(project);
     if (!kept_failures) return kept_failures.errors();
 

@@ -18,7 +18,7 @@ struct KeepRequest {
 
 // Copies the failure into the project, and prints what it has done. If it returns mistakes, or
 // Ctrl-C ends its shrinking, nothing has changed.
-std::vector<Diagnostic> keep_failure(const scenarios::Project& project, const KeepRequest& request);
+Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& request);
 
 // Returns a path such as `parent`/stale-read.
 std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent);
