@@ -9,7 +9,6 @@
 #include <set>
 #include <system_error>
 
-#include "scenarios/host/files.hpp"
 
 namespace whitewater::host {
 

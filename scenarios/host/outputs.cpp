@@ -9,7 +9,6 @@
 #include <system_error>
 
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/input.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/files/binary.hpp"

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/run/real_files/processes.hpp"
 
 namespace whitewater::host {

@@ -12,7 +12,6 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
-#include <span>
 #include <utility>
 
 #include "raft/guest/adapter.hpp"

@@ -17,7 +17,6 @@
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/run/setup/common_ground.hpp"
-#include "scenarios/verdict/tally.hpp"
 #include "scenarios/workers/pool.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"

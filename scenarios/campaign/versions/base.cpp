@@ -16,11 +16,9 @@
 #include "scenarios/campaign/versions/altered_files.hpp"
 #include "scenarios/campaign/versions/project_build.hpp"
 #include "scenarios/campaign/versions/project_copy.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/shell.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/rafts/build/build_cache.hpp"
 #include "scenarios/rafts/guest.hpp"
 

@@ -6,9 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/shell.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/rafts/build/build_cache.hpp"
 #include "scenarios/triage/project/project.hpp"
 #include "sim/base/hash.hpp"

@@ -6,10 +6,8 @@
 #include <optional>
 #include <variant>
 
-#include "scenarios/host/input.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/outputs.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
 #include "tools/analysis/inputs.hpp"

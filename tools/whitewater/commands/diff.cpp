@@ -2,7 +2,6 @@
 
 #include "tools/analysis/diff/diff.hpp"
 #include "scenarios/host/load.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/options.hpp"

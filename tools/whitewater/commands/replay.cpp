@@ -6,7 +6,6 @@
 
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/runs/runs.hpp"
-#include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/campaign/versions/base.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/outputs.hpp"

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "scenarios/host/load.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <optional>
 
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"

@@ -8,7 +8,6 @@
 #include <filesystem>
 
 #include "scenarios/campaign/versions/base.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"

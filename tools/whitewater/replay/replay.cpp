@@ -6,17 +6,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/runs/pool_executor.hpp"
-#include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/load.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/replay/whose_failure.hpp"
 #include "tools/whitewater/run/run_files.hpp"

@@ -10,8 +10,6 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/host/files.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 

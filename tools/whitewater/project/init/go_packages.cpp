@@ -6,7 +6,6 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/host/files.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 

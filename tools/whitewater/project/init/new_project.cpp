@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
 #include "scenarios/host/shell.hpp"
 #include "scenarios/rafts/build/manifest.hpp"

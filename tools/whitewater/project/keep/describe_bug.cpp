@@ -10,7 +10,6 @@
 #include "scenarios/campaign/save/worker_folder_writer.hpp"
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
-#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
 #include "sim/base/text.hpp"
