@@ -26,68 +26,53 @@ namespace {
 // The two sides of a pipe take turns, and waking another core for each message would take longer
 // than the work. But two workers may happen to start on the same core, and a program stays for a
 // whole campaign. So the kernel may move this process now and then, and its programs follow.
-
 class SharedCore {
   public:
-    SharedCore();
-    // Lets this process run on all its cores again.
-    ~SharedCore();
+    SharedCore() {
+        ::sched_getaffinity(0, sizeof allowed_, &allowed_);
+        pin_to_current_core();
+    }
+    ~SharedCore() { unpin(); }
     SharedCore(const SharedCore&) = delete;
     SharedCore& operator=(const SharedCore&) = delete;
 
     // Counts a wait for the program; call it after each. Twice per second, it unpins this process
     // for a few waits, and then pins it and its programs to the core that the kernel chose.
-    void count_wait();
+    void count_wait() {
+        // The kernel looks for an idle core whenever it wakes us.
+        constexpr int waits_while_unpinned = 8;
+        if (unpinned_waits_ == 0) {
+            if (std::chrono::steady_clock::now() < next_choice_) return;
+            unpin();
+            unpinned_waits_ = waits_while_unpinned;
+        } else if (--unpinned_waits_ == 0) {
+            const cpu_set_t before = chosen_;
+            pin_to_current_core();
+            if (CPU_EQUAL(&before, &chosen_)) return;
+            for (const pid_t program : descendants_of(::getpid()).processes)
+                for (const pid_t thread : threads_of(program))
+                    ::sched_setaffinity(thread, sizeof chosen_, &chosen_);
+        }
+    }
 
   private:
-    void pin_to_current_core();
-    void unpin() const;
+    void pin_to_current_core() {
+        constexpr std::chrono::milliseconds time_on_a_core(500);
+        next_choice_ = std::chrono::steady_clock::now() + time_on_a_core;
+        const int core = ::sched_getcpu();
+        if (core < 0) return;
+        CPU_ZERO(&chosen_);
+        CPU_SET(static_cast<std::size_t>(core), &chosen_);
+        ::sched_setaffinity(0, sizeof chosen_, &chosen_);
+    }
+    // Lets this process run on all its cores again.
+    void unpin() const { ::sched_setaffinity(0, sizeof allowed_, &allowed_); }
 
     cpu_set_t allowed_{};
     cpu_set_t chosen_{};
     std::chrono::steady_clock::time_point next_choice_;
     int unpinned_waits_ = 0;  // waits until the process is pinned again; 0 while it is pinned
 };
-
-constexpr std::chrono::milliseconds time_on_a_core(500);
-constexpr int waits_while_unpinned = 8;  // the kernel looks for an idle core whenever it wakes us
-
-SharedCore::SharedCore() {
-    ::sched_getaffinity(0, sizeof allowed_, &allowed_);
-    pin_to_current_core();
-}
-
-SharedCore::~SharedCore() {
-    unpin();
-}
-
-void SharedCore::count_wait() {
-    if (unpinned_waits_ == 0) {
-        if (std::chrono::steady_clock::now() < next_choice_) return;
-        unpin();
-        unpinned_waits_ = waits_while_unpinned;
-    } else if (--unpinned_waits_ == 0) {
-        const cpu_set_t before = chosen_;
-        pin_to_current_core();
-        if (CPU_EQUAL(&before, &chosen_)) return;
-        for (const pid_t program : descendants_of(::getpid()).processes)
-            for (const pid_t thread : threads_of(program))
-                ::sched_setaffinity(thread, sizeof chosen_, &chosen_);
-    }
-}
-
-void SharedCore::pin_to_current_core() {
-    next_choice_ = std::chrono::steady_clock::now() + time_on_a_core;
-    const int core = ::sched_getcpu();
-    if (core < 0) return;
-    CPU_ZERO(&chosen_);
-    CPU_SET(static_cast<std::size_t>(core), &chosen_);
-    ::sched_setaffinity(0, sizeof chosen_, &chosen_);
-}
-
-void SharedCore::unpin() const {
-    ::sched_setaffinity(0, sizeof allowed_, &allowed_);
-}
 
 // Forks, and returns only in the child. The parent stays to watch it, and then ends as it does.
 void leave_parent_behind() {

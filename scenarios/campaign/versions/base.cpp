@@ -305,20 +305,9 @@ class BaseOpener {
 
         Result<Project> base_project = has_project ? scenarios::read_project(own_file) : project_;
         if (!base_project) return base_project.errors();
-        // If the version to compare with has no whitewater.toml, it is older than the adapter. It
-        // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
-        if (!has_project) {
-            // In an empty folder, the borrowed files may be the whole Raft.
-            if (!shares_a_source(folder_, files.below, plan))
-                return mistake(
-                    fmt::format("{} {} has none of this project's sources; name an "
-                                "earlier version of the project{}",
-                                older_.noun, name_, older_.way_out));
-            notifier_.note("{} has no {}, so it uses the one from the change", older_.noun,
-                           (files.below / scenarios::project_file).string());
-            add_missing_adapter(folder_, files.below, plan);
-        }
+        if (!has_project)
+            if (const auto lent = lend_adapter(files.below, plan); !lent) return lent.errors();
         const ProjectCopy copy(plan, {files.below, base_project->build.text}, notifier_);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
         if (base_project->build && !copy.is_whole())
@@ -348,6 +337,20 @@ class BaseOpener {
         return guest;
     }
 
+    // A version without whitewater.toml is older than the adapter, so it gets that of the change.
+    Result<void> lend_adapter(const fs::path& below, CopyPlan& plan) const {
+        // In an empty folder, the borrowed files may be the whole Raft.
+        if (!shares_a_source(folder_, below, plan))
+            return mistake(
+                fmt::format("{} {} has none of this project's sources; name an "
+                            "earlier version of the project{}",
+                            older_.noun, name_, older_.way_out));
+        notifier_.note("{} has no {}, so it uses the one from the change", older_.noun,
+                       (below / scenarios::project_file).string());
+        add_missing_adapter(folder_, below, plan);
+        return {};
+    }
+
     Result<void> build(const BaseFiles& files, const ProjectCopy& copy) const {
         notifier_.note("building {} in {}", older_.noun, copy.folder().string());
         const std::string adapter = content_of(rafts::Guest::copy_of(change_.file));
@@ -357,8 +360,7 @@ class BaseOpener {
         };
         if (const rafts::BuildOutcome outcome = build_watched(); !outcome)
             return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
-                                       copy.folder().string(), outcome.places_text(),
-                                       older_.way_out));
+                                       copy.folder().string(), outcome.error(), older_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
         if (auto done = build_project(project_, notifier_); !done) return done;

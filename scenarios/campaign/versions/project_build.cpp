@@ -87,10 +87,9 @@ std::uint64_t hash_of_sources_of(const Project& project) {
 }
 
 Result<void> run_build_of(const Project& project, host::Notifier& notifier) {
-    const rafts::BuildOutcome build =
-        rafts::run_build(project.build.text, project.path_of("."), notifier);
+    const auto build = rafts::run_build(project.build.text, project.path_of("."), notifier);
     if (build) return {};
-    return project.build.mistake("this command failed" + build.places_text());
+    return project.build.mistake("this command failed" + build.error());
 }
 
 // A build that leaves the adapter alone may have found it up to date, or may write another file by

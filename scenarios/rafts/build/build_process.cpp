@@ -25,12 +25,6 @@ namespace whitewater::rafts {
 
 namespace {
 
-// A process between Whitewater and a build, which ends all of that build if Whitewater ends.
-//
-// Waits for a shell or a signal, and ends the shell's descendants after a signal.
-//
-// All of them stay in Whitewater's process group, so that SIGKILL for that group ends them, too.
-
 // Returns SIGCHLD, and the signals that end a build. After `nohup`, SIGHUP isn't one of them.
 sigset_t signals_to_await() {
     sigset_t signals;
@@ -72,7 +66,9 @@ void end_descendants() {
     ::_exit(command_not_found);
 }
 
-// Runs the script, and returns true if it has succeeded.
+// Runs the script, and returns true if it has succeeded. This process stands between Whitewater and
+// the build, and ends the shell's descendants after a signal. All of them stay in Whitewater's
+// process group, so that SIGKILL for that group ends them, too.
 bool supervise(const std::string& script, int output, pid_t whitewater) {
     const sigset_t awaited = signals_to_await();
     sigset_t usual;
@@ -168,12 +164,7 @@ std::string place_at_start(std::string_view line) {
 
 }  // namespace
 
-std::string BuildOutcome::places_text() const {
-    return places.empty() ? "" : fmt::format("; the compiler names {}", fmt::join(places, ", "));
-}
-
-// Returns the place of the first error in each file, such as "raft.c:12", from a compiler's output.
-// The message about a failed build names them, because the reader may not have the whole log.
+// The message about a failed build names these places, because the reader may lack the whole log.
 std::vector<std::string> places_of_errors(std::string_view output) {
     constexpr std::size_t most_files = 12;
     std::vector<std::string> places;
@@ -200,7 +191,7 @@ std::vector<std::string> places_of_errors(std::string_view output) {
 BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command,
                                host::Notifier& notifier) {
     std::array<int, 2> pipe{};
-    if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
+    if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return std::unexpected("");
     const PostponedSignals signals;  // its destructor raises a signal that has arrived meanwhile
     const pid_t supervisor = start_supervised(
         fmt::format("cd {} && {} < /dev/null", shell_word(folder), command), pipe[1]);
@@ -214,8 +205,10 @@ BuildOutcome run_build_command(const std::filesystem::path& folder, const std::s
     }
     relay_output(pipe[0], output, notifier);  // what the build has printed just before its end
     ::close(pipe[0]);
-    if (status == 0) return {.has_succeeded = true};
-    return {.places = places_of_errors(output)};
+    if (status == 0) return {};
+    const std::vector<std::string> places = places_of_errors(output);
+    if (places.empty()) return std::unexpected("");
+    return std::unexpected(fmt::format("; the compiler names {}", fmt::join(places, ", ")));
 }
 
 }  // namespace whitewater::rafts

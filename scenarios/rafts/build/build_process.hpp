@@ -1,6 +1,7 @@
 // Runs a build, and notes the files that its compiler complains about.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -11,21 +12,17 @@
 
 namespace whitewater::rafts {
 
-struct BuildOutcome {
-    bool has_succeeded = false;
-    std::vector<std::string> places{};  // the first error in each file, such as "raft.c:12"
-
-    explicit operator bool() const { return has_succeeded; }
-    // Returns the end of a sentence, such as "; the compiler names raft.c:12", or an empty string.
-    std::string places_text() const;
-};
+// The error of a failed build is the end of a sentence, such as "; the compiler names raft.c:12",
+// or an empty string.
+using BuildOutcome = std::expected<void, std::string>;
 
 // Runs a shell command in the folder. All its output goes to the notifier. A signal
 // that asks this process to end also ends the command.
 BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command,
                                host::Notifier& notifier);
 
-// Returns BuildOutcome::places for the output of a compiler for C, C++, Go, Rust, or Java.
+// Returns the place of the first error in each file, such as "raft.c:12", from the output of a
+// compiler for C, C++, Go, Rust, or Java.
 std::vector<std::string> places_of_errors(std::string_view output);
 
 }  // namespace whitewater::rafts

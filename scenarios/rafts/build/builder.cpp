@@ -206,7 +206,7 @@ Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manif
                   request.has_coverage ? ", for coverage" : "");
     const std::string command = builder_command(manifest, arguments) + " > /dev/null";
     if (const BuildOutcome build = run_build_command(manifest.folder, command, notifier); !build)
-        return about("--raft", "cannot build " + manifest.name + build.places_text());
+        return about("--raft", "cannot build " + manifest.name + build.error());
     const Result<Bytes> file = host::read_file(adapter_in(out));
     if (!file) return file.errors();
     return hash_bytes(*file);

@@ -31,8 +31,9 @@ Result<std::string> formatted(const std::string& text, const std::string& name) 
 
 int format_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("in-place,i", "rewrite the files in place instead of printing them")(
-        "check", "list the files that are not in canonical form, and exit with 5 if there are any");
+    auto add = options.add_options();
+    add("in-place,i", "rewrite the files in place instead of printing them");
+    add("check", "list the files that are not in canonical form, and exit with 5 if there are any");
     const Help help{"usage: whitewater format [OPTION]... FILE...",
                     "Prints scenario files in canonical form. Comments are preserved.\n" +
                         std::string(about_names)};

@@ -103,7 +103,7 @@ bool try_build() {
     const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
     print_out("building your solution; the first time takes up to a minute\n");
     std::fflush(stdout);
-    return written && rafts::run_build(written->build.text, ".", console()).has_succeeded;
+    return written && rafts::run_build(written->build.text, ".", console()).has_value();
 }
 
 void print_failed_build(const init::NewProject& project) {

@@ -117,7 +117,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
     std::vector forms{(debugs ? shrunk : found).scenario};
     if (!debugs && !parsed.has("original") && !found.folder.empty())
-        refuse_any(add_other_scenarios(scenarios::FailureFolder(found.folder), overrides, forms));
+        add_other_scenarios(scenarios::FailureFolder(found.folder), overrides, forms);
     or_refuse(adopt_options(parsed, found, options));
     or_refuse(choose_raft(parsed, options, forms));
     // choose_raft() has removed the scenarios that this Raft can't run.

@@ -16,19 +16,20 @@ namespace {
 po::options_description run_options() {
     po::options_description options("options");
     add_seed_options(options);
-    options.add_options()(
-        "trace", text_value("FILE"),
+    auto add = options.add_options();
+    add("trace", text_value("FILE"),
         "write the run's trace to this file (JSON Lines if it ends in .jsonl); with several runs, "
-        "trace the first failure or, if there is none, the first expected violation")(
-        "html", text_value("FILE"),
+        "trace the first failure or, if there is none, the first expected violation");
+    add("html", text_value("FILE"),
         "write the run's replay page to this file; with several runs, choose the same one as "
-        "--trace")("out", text_value("DIR"),
-                   "shrink the first failure of each kind, and save it in DIR/failures")(
-        "twice", "check determinism: run each seed twice and compare the events")(
-        "explain",
+        "--trace");
+    add("out", text_value("DIR"),
+        "shrink the first failure of each kind, and save it in DIR/failures");
+    add("twice", "check determinism: run each seed twice and compare the events");
+    add("explain",
         "explain step by step how a failure happened or, if the run passed, what happened to the "
-        "unconfirmed writes; with --json, include the explanation in the JSON")(
-        "quiet,q", "print exactly one line for each scenario that passes");
+        "unconfirmed writes; with --json, include the explanation in the JSON");
+    add("quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
     add_project_options(options);
     add_simulation_options(options);

@@ -14,7 +14,7 @@
 #include "scenarios/shrink/local_executor.hpp"
 #include "tools/whitewater/replay/replay.hpp"
 #include "tools/whitewater/run/run_files.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools {
 
@@ -71,6 +71,18 @@ void stop_for_debugger(const scenarios::RaftUnderTest& raft) {
     std::signal(SIGTRAP, earlier_handler);
 }
 
+// Returns the index of the call in which the event happens or, without an event, of the call that
+// the failure is blamed on.
+std::optional<std::size_t> call_to_stop_at(const RecordedRun& run, std::optional<sim::Seq> event) {
+    if (!event) return run.result.findings.empty() ? std::nullopt : call_of_cause(run);
+    const std::size_t events = run.trace.records.size();
+    if (*event == 0 || *event > events)
+        refuse("--stop-at", fmt::format("there is no event {}; the run has {}", *event, events));
+    const std::optional<std::size_t> call = call_of_event(run, *event);
+    if (!call) refuse("--stop-at", fmt::format("event {} comes before the first call", *event));
+    return call;
+}
+
 void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
     const explain::EventFormatter formatter(run.trace);
     const auto& records = run.trace.records;
@@ -89,26 +101,12 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
     RecordedRun recorded{scenario, campaign::result_in_new_process(scenario, options.simulation)};
+    const auto binary =
+        campaign::record_with_calls(recorded, campaign::run_options(options.simulation));
     // There is no trace after Ctrl-C, or if the first event has ended the process.
-    const bool has_trace =
-        !campaign::record_with_calls(recorded, campaign::run_options(options.simulation))
-             .value_or(Bytes())
-             .empty();
-    if (has_trace) recorded.explanation = explanation_of(recorded.trace);
+    if (binary && !binary->empty()) recorded.explanation = explanation_of(recorded.trace);
     if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
-    if (event && (*event == 0 || *event > recorded.trace.records.size()))
-        return report_errors(
-            {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
-                                            recorded.trace.records.size()))});
-    const bool has_failed = !recorded.result.findings.empty();
-    std::optional<std::size_t> stop;  // an index into `recorded.calls`
-    if (event)
-        stop = call_of_event(recorded, *event);
-    else if (has_failed)
-        stop = call_of_cause(recorded);
-    if (event && !stop)
-        return report_errors(
-            {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
+    const std::optional<std::size_t> stop = call_to_stop_at(recorded, event);
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
     // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
     // may have left no event.

@@ -17,7 +17,7 @@
 #include "sim/base/text.hpp"
 #include "tools/whitewater/replay/whose_failure.hpp"
 #include "tools/whitewater/run/run_files.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools {
 
@@ -55,10 +55,8 @@ class Replay {
         if (!host::is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
-            const auto errors = is_shrunk
-                                    ? print_drift(shrunk_, shown, result)
-                                    : print_drift(failure_, options_.scenarios.front(), result);
-            if (!errors.empty()) return report_errors(errors);
+            print_drift(is_shrunk ? shrunk_ : failure_,
+                        is_shrunk ? shown : options_.scenarios.front(), result);
             print_wrapped(remark_);
         }
         const campaign::Plan plan = campaign::plan_of(options_.simulation, {shown});
@@ -217,13 +215,10 @@ class Replay {
 
     // Prints how many decisions of the saved trace, up to its failure, today's run still has. If
     // `result` has the trace's fingerprint, nothing has changed, and the run needn't be recorded.
-    std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario,
-                                        const RunResult& result) {
-        if (saved.trace_file.empty()) return {};
-        const Result<sim::Trace> recorded = host::load_trace(saved.trace_file);
-        if (!recorded) return recorded.errors();
+    void print_drift(const FailureFile& saved, const Scenario& scenario, const RunResult& result) {
+        if (saved.trace_file.empty()) return;
+        const sim::Trace trace = or_refuse(host::load_trace(saved.trace_file));
         const sim::Seq event = saved.saved.finding.event;
-        const sim::Trace& trace = *recorded;
         const sim::Seq last = event == 0 ? trace.records.size() : event;
         // A run that has killed its worker has no fingerprint.
         const bool is_unchanged =
@@ -231,7 +226,6 @@ class Replay {
         print_wrapped(is_unchanged
                           ? matched_decisions_text(trace, last, trace)
                           : matched_decisions_text(trace, last, executor_.record(scenario)));
-        return {};
     }
 
     // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
@@ -360,19 +354,15 @@ class Replay {
 
 }  // namespace
 
-std::vector<Diagnostic> add_other_scenarios(const scenarios::FailureFolder& folder,
-                                            const std::vector<std::string>& setup,
-                                            std::vector<Scenario>& forms) {
-    for (const char* name : {scenarios::failure_files::plain, scenarios::failure_files::shrunk}) {
-        if (!folder.has(name)) continue;
-        Result<FailureFile> form = read_failure(folder.file(name), setup, std::nullopt);
-        if (!form) return form.errors();
-        forms.push_back(std::move(form->scenario));
-    }
+void add_other_scenarios(const scenarios::FailureFolder& folder, const Words& setup,
+                         std::vector<Scenario>& forms) {
+    for (const char* name : {scenarios::failure_files::plain, scenarios::failure_files::shrunk})
+        if (folder.has(name))
+            forms.push_back(
+                or_refuse(read_failure(folder.file(name), setup, std::nullopt)).scenario);
     // A replay tries the last scenario with other seeds. If the folder has only the original, as
     // after --no-shrink, list that one twice.
     if (forms.size() == 1) forms.push_back(forms.front());
-    return {};
 }
 
 int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,

@@ -11,9 +11,9 @@
 namespace whitewater::tools {
 
 // Appends the other scenarios that the folder has for the same failure. The shrunk one comes last.
-std::vector<Diagnostic> add_other_scenarios(const scenarios::FailureFolder& folder,
-                                            const std::vector<std::string>& setup,
-                                            std::vector<scenarios::Scenario>& forms);
+// Ends the command if one can't be read.
+void add_other_scenarios(const scenarios::FailureFolder& folder, const Words& setup,
+                         std::vector<scenarios::Scenario>& forms);
 
 // Whether a replay runs the Raft that had the failure, or another one. If another one passes, its
 // timing may just be different, so the replay then compares the two with other seeds.

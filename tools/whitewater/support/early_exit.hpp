@@ -1,7 +1,7 @@
 // Ends a command as soon as its input proves wrong.
 //
 // Libraries return the user's mistakes in a Result. A command has nothing to add to them, so it
-// passes that to or_refuse(). Only the commands themselves and their parser end early in this way.
+// passes that to or_refuse(). Code whose caller may go on after an error must not end early.
 #pragma once
 
 #include <exception>

@@ -7,7 +7,6 @@
 #include <filesystem>
 
 #include "sim/base/text.hpp"
-#include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 

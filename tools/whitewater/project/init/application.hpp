@@ -2,9 +2,8 @@
 #pragma once
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/project/init/dependencies.hpp"
-#include "tools/whitewater/project/init/go_packages.hpp"
 #include "tools/whitewater/project/init/languages.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 

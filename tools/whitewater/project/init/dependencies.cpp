@@ -1,12 +1,11 @@
 // Recognizes the libraries with a shipped adapter in imports and build files.
-#include "tools/whitewater/project/init/dependencies.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 

@@ -1,5 +1,5 @@
 // Scans Go sources, which it expects to be laid out as gofmt does.
-#include "tools/whitewater/project/init/go_packages.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 

@@ -10,8 +10,7 @@
 #include "scenarios/host/shell.hpp"
 #include "scenarios/rafts/build/manifest.hpp"
 #include "tools/whitewater/project/init/application.hpp"
-#include "tools/whitewater/project/init/dependencies.hpp"
-#include "tools/whitewater/project/init/go_packages.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 
@@ -218,7 +217,7 @@ Result<std::optional<rafts::LibraryManifest>> recognize_library() {
 
 Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) {
     if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
-    const Result<std::optional<rafts::LibraryManifest>> library = recognize_library();
+    const auto library = recognize_library();
     if (!library) return library.errors();
     if (*library) return project_for_checkout(**library);
     if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);

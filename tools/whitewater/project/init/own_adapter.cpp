@@ -32,7 +32,7 @@ void drop_command_of_kit(std::string& manifest) {
 
 // Adds the files of the folder `source` and its subfolders to the project, below `target`.
 Result<void> add_copies(const fs::path& source, const fs::path& target, NewProject& project) {
-    const Result<std::vector<std::string>> entries = host::entries_of(source);
+    const auto entries = host::entries_of(source);
     if (!entries) return entries.errors();
     std::error_code none;
     for (const fs::path entry : *entries) {

@@ -93,7 +93,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test
         print_err("building the change for coverage in {}\n", copy->folder().string());
         if (const rafts::BuildOutcome build = copy->build(); !build)
-            return about(project.file, "the coverage build failed" + build.places_text());
+            return about(project.file, "the coverage build failed" + build.error());
     }
     // The project's paths are relative to its file, so this makes them point into the copy.
     project.file = copy->folder() / scenarios::project_file;
