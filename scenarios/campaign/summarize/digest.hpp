@@ -1,6 +1,5 @@
-// The result of many runs as plain data, and its forms for a terminal, a pull request, a CI server,
-// and a program. The page of a search shows it, too. Any string may come from a guest or a damaged
-// file, so each form escapes it.
+// The result of many runs as plain data, and the words that the page of a search shares with the
+// command line. Any string may come from a guest or a damaged file, so each form must escape it.
 #pragma once
 
 #include <cstddef>
@@ -165,19 +164,10 @@ std::string label_of(const ListedFailure& failure);
 std::string title_of(const ListedFailure& failure);
 // Returns ", then lost write" for the heading of a failure with a `later_harm`, or an empty string.
 std::string later_harm_text(const ListedFailure& failure);
-// Returns the failure's `scenario_files`, or else its ID.
-std::string id_or_files_of(const ListedFailure& failure);
-// Returns the names of the failures with this status as one line; empty if there are none.
-std::string line_of_all(ListedFailure::Status status, const std::vector<ListedFailure>& failures);
-// Returns "FAILED  safety: " or "passed: ", and the totals.
-std::string verdict_line(const Digest& digest);
 
 enum class Length : std::uint8_t { brief, complete };
 // Returns what is known about the cause, as sentences: what it needs, and what it leads to.
 std::vector<std::string> facts_about(const ListedFailure& failure, Length length);
-// Returns the lines about what no run has tried. The brief form has at most three, whose last one
-// names all that don't fit.
-std::vector<std::string> untried_lines(const Digest& digest, Length length);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
 std::string abbreviated_list(const std::vector<std::string>& items, std::size_t room);
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
 #include "scenarios/campaign/summarize/digest.hpp"
 
@@ -17,5 +18,18 @@ std::string paragraph_of(const campaign::ListedFailure& failure, std::size_t col
 // Returns GitHub's Markdown, in fewer than the 65,536 bytes that a comment may have.
 std::string to_markdown(const campaign::Digest& digest);
 std::string to_junit(const campaign::Digest& digest);
+
+// The words that these forms share.
+
+// Returns the failure's `scenario_files`, or else its ID.
+std::string id_or_files_of(const campaign::ListedFailure& failure);
+// Returns the names of the failures with this status as one line; empty if there are none.
+std::string line_of_all(campaign::ListedFailure::Status status,
+                        const std::vector<campaign::ListedFailure>& failures);
+// Returns "FAILED  safety: " or "passed: ", and the totals.
+std::string verdict_line(const campaign::Digest& digest);
+// Returns the lines about what no run has tried. The brief form has at most three, whose last one
+// names all that don't fit.
+std::vector<std::string> untried_lines(const campaign::Digest& digest, campaign::Length length);
 
 }  // namespace whitewater::tools

@@ -61,7 +61,7 @@ std::string markdown_section(const campaign::ListedFailure& failure) {
     std::string text = fmt::format(
         "\n### {}: {}\n\n**{}**", campaign::label_of(failure),
         markdown_escaped(campaign::title_of(failure) + campaign::later_harm_text(failure)),
-        markdown_escaped(campaign::id_or_files_of(failure)));
+        markdown_escaped(id_or_files_of(failure)));
     if (failure.runs > 0) text += ", " + failure.in_runs();
     if (!failure.first_run.empty()) text += ", " + markdown_escaped(failure.example_words());
     text += ": " + markdown_explanation(failure);
@@ -89,7 +89,7 @@ std::string markdown_row(const campaign::ListedFailure& failure) {
     for (const campaign::SimilarBug& bug : failure.resembles) why += " " + markdown_sentence(bug);
     return fmt::format("| {} | {} | {} | {} | {} |\n", campaign::label_of(failure),
                        markdown_escaped(campaign::title_of(failure)),
-                       markdown_escaped(campaign::id_or_files_of(failure)), failure.runs, why);
+                       markdown_escaped(id_or_files_of(failure)), failure.runs, why);
 }
 
 // Joins as many of the parts as fit, and counts the others.
@@ -124,17 +124,16 @@ std::string to_markdown(const campaign::Digest& digest) {
             rows.push_back(markdown_row(failure));
     }
     std::vector<std::string> notes;
-    if (const std::string names = campaign::line_of_all(old, failures); !names.empty())
+    if (const std::string names = line_of_all(old, failures); !names.empty())
         notes.push_back(markdown_line("pre-existing (the base fails, too): " + names));
-    if (const std::string names = campaign::line_of_all(known, failures);
-        has_passed && !names.empty())
+    if (const std::string names = line_of_all(known, failures); has_passed && !names.empty())
         notes.push_back(markdown_line("known: " + names));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
-    for (const std::string& line : campaign::untried_lines(digest, campaign::Length::brief))
+    for (const std::string& line : untried_lines(digest, campaign::Length::brief))
         notes.push_back(markdown_line(line));
 
     std::string text =
-        fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(campaign::verdict_line(digest)),
+        fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(verdict_line(digest)),
                     markdown_escaped(digest.title));
     text += join_within_limit(sections, max_failures_bytes);
     if (!rows.empty())

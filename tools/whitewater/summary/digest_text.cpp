@@ -53,8 +53,7 @@ class DigestText {
         const std::vector<campaign::ListedFailure> failures = campaign::once_for_each_run(
             is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         // The first old failure prints this line and empties it. add() then ignores the empty text.
-        std::string old_failures =
-            campaign::line_of_all(campaign::ListedFailure::Status::old, failures);
+        std::string old_failures = line_of_all(campaign::ListedFailure::Status::old, failures);
         const bool has_old = !old_failures.empty();
         for (const campaign::ListedFailure& failure : failures) {
             // Single lines follow each other without a gap, so they share the column of the label.
@@ -71,8 +70,7 @@ class DigestText {
         if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
         add_notes(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";  // only on a terminal
-        return text_ + printable_lines(digest.next) + gap +
-               printable(campaign::verdict_line(digest)) + "\n";
+        return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
 
     std::string text_of(const campaign::ListedFailure& failure) {
@@ -102,8 +100,7 @@ class DigestText {
     void add_one_line(const campaign::ListedFailure& failure) {
         const std::string runs = failure.runs == 0 ? "" : "   " + failure.in_runs();
         const std::string title = campaign::title_of(failure);
-        const std::string why =
-            failure.reason.empty() ? campaign::id_or_files_of(failure) : failure.reason;
+        const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
         if (failure.is_of_bug_list) return add(words + runs, campaign::label_of(failure));
         add(scenarios::cut_at_word(words, line_width - label_width_ - runs.size()) + runs,
@@ -118,7 +115,7 @@ class DigestText {
     // get a line of their own.
     void add_heading(const campaign::ListedFailure& failure) {
         std::string name = campaign::title_of(failure);
-        const std::string id = is_brief() ? campaign::id_or_files_of(failure) : failure.finding.id;
+        const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
         if (name != id) name += " (" + id + ")";
         name += campaign::later_harm_text(failure);
         std::string runs = failure.in_runs();
@@ -193,7 +190,7 @@ class DigestText {
             if (is_brief() || !digest.details.contains(note)) text_ += printable(note) + "\n";
         if (!is_brief())
             for (const std::string& line : digest.reminders) text_ += printable(line) + "\n";
-        for (const std::string& line : campaign::untried_lines(digest, length_))
+        for (const std::string& line : untried_lines(digest, length_))
             text_ += printable(line) + "\n";
     }
 

@@ -126,8 +126,8 @@ std::vector<JunitCase> add_failures(const campaign::Digest& digest, std::vector<
     }
     // `test` doesn't list Ctrl-C as a failure, but it must not look like a pass.
     if (cases.empty() && digest.verdict != scenarios::Verdict::passed)
-        cases.push_back({"campaign.unfinished", JunitCase::Outcome::failed,
-                         campaign::verdict_line(digest), name_of(digest.verdict)});
+        cases.push_back({"campaign.unfinished", JunitCase::Outcome::failed, verdict_line(digest),
+                         name_of(digest.verdict)});
     return failed_scenarios;
 }
 

@@ -67,7 +67,7 @@ TEST(Digest, AlignsTheTextAfterLongLabels) {
 pre-existing no leader: recovery.no_leader   in 2 runs
 known        no leader: recovery.no_leader
 
-)" + campaign::verdict_line(digest) + "\n");
+)" + verdict_line(digest) + "\n");
 }
 
 TEST(Digest, GivesManyWordsOfKnownOneLine) {

@@ -9,6 +9,7 @@
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "tools/whitewater/summary/digest_forms.hpp"
 
 namespace whitewater::tools {
 
@@ -165,7 +166,7 @@ std::set<std::string> ChangeSummary::likely_harm() const {
         // The entry serves only to name the failure as the summary does.
         campaign::ListedFailure entry{.finding = failure.finding};
         add_scenario_file(failure.run, entry);
-        if (gravity_of(failure.finding) == "harm") harm.insert(campaign::id_or_files_of(entry));
+        if (gravity_of(failure.finding) == "harm") harm.insert(id_or_files_of(entry));
         // The failure's other findings are known only by their IDs, so use the gravity of their
         // checks. An ID that belongs to no check of Raft, such as a crash, counts as harm.
         for (const std::string& id : ids_of(failure)) {

@@ -9,6 +9,7 @@
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
 #include "tools/whitewater/project/test/baseline.hpp"
+#include "tools/whitewater/summary/digest_output.hpp"
 
 namespace whitewater::tools {
 
