@@ -7,7 +7,6 @@
 
 namespace whitewater::server {
 
-using Words;
 using tools::Parsed;
 
 // Each takes the words after its name, and returns an exit code.
