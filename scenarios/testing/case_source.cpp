@@ -66,9 +66,8 @@ CaseEnd CaseSource::run_whole(scenarios::Scenario scenario, SharedByCases& share
 scenarios::RunResult CaseSource::judged(scenarios::RunResult result,
                                         const SharedByCases& shared) const {
     const Objection objection = objection_to(result, shared);
-    if (objection.kind != Objection::Kind::failure) return result;
-    result.verdict = scenarios::Verdict::expectation;
-    result.findings = {finding_at_end(objection, result)};
+    if (objection.kind == Objection::Kind::failure)
+        result.fail_only_by(finding_at_end(objection, result));
     return result;
 }
 
@@ -104,15 +103,14 @@ class DrawnCases final : public CaseSource {
 
     Objection prepare(const SharedByCases& shared) override {
         const std::string kept = testing::TestProject::current().retry_kept();
-        return kept.empty() ? Objection{} : shared.about_test(Objection::Kind::failure, kept);
+        return kept.empty() ? Objection{} : shared.failure(kept);
     }
 
     CaseEnd run(std::uint64_t seed, SharedByCases& shared) override {
         Result<scenarios::Scenario> drawn = draw_(seed, shared.name);
         const std::vector<Diagnostic> mistakes =
             drawn ? testing::fit_to_test(*drawn) : drawn.errors();
-        if (!mistakes.empty())
-            return {.objection = shared.about_test(Objection::Kind::mistake, to_text(mistakes[0]))};
+        if (!mistakes.empty()) return {.objection = shared.mistake(to_text(mistakes[0]))};
         if (!testing::run_options().raft.obstacle(*drawn).empty())
             return {.objection = {Objection::Kind::discard, "not applicable to this Raft"}};
         drawn->setup.seed = seed;

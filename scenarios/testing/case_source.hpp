@@ -29,8 +29,15 @@ struct SharedByCases {
     bool is_searching = false;            // false if the user has asked for one case
     std::string remarks{};                // lines to print if the test passes
 
-    Objection about_test(Objection::Kind kind, std::string message) const {
-        return {kind, std::move(message), caller.file, caller.line};
+    // These return an objection at the place of the search.
+    Objection failure(const std::string& message) const {
+        return {Objection::Kind::failure, message, caller.file, caller.line};
+    }
+    Objection mistake(const std::string& message) const {
+        return {Objection::Kind::mistake, message, caller.file, caller.line};
+    }
+    Objection skip(const std::string& message) const {
+        return {Objection::Kind::skip, message, caller.file, caller.line};
     }
 };
 

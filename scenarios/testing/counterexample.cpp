@@ -182,9 +182,6 @@ std::string command_of_test(const std::string& rapidcheck_params, const std::str
     return test.empty() ? command : command + " " + shell_word("--gtest_filter=" + test);
 }
 
-// Writes the folder of a failed test, with the original and the shrunk scenario, a trace, and a
-// report. Returns the test's failure message: the explanation, the shrunk scenario, and how to
-// repeat it. If the folder can't be written, the message says so.
 std::string save_counterexample(scenarios::JudgedRun found, scenarios::Shrunk shrunk,
                                 const FailedTest& test) {
     const std::string folder = folder_of_test(test.name);
@@ -201,7 +198,7 @@ std::string save_counterexample(scenarios::JudgedRun found, scenarios::Shrunk sh
     const bool has_original = writer.save(saved, found.scenario, found.result);
     const bool is_saved = has_original && writer.add(saved, shrunk);
     std::string message;
-    if (!test.opening.starts_with(assertion_opening))
+    if (!test.is_explained)
         message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
     message += test.opening;
     // The latest run was the shrunk one.
@@ -229,8 +226,6 @@ std::string save_unrepeatable(const scenarios::JudgedRun& found, const FailedTes
         folder.file(scenarios::failure_files::scenario), test.command);
 }
 
-// Counts the runs of a shrinker, and prints them now and then.
-
 void ShrinkProgress::count_run(Clock::time_point now) {
     constexpr std::chrono::seconds interval{3};
     if (runs_ == 0) last_line_ = now;
@@ -238,7 +233,7 @@ void ShrinkProgress::count_run(Clock::time_point now) {
     if (now - last_line_ < interval) return;
     last_line_ = now;
     std::string line = fmt::format("  shrinking: {} runs so far", runs_);
-    if (steps_) line += fmt::format(", {} step{} left", *steps_, *steps_ == 1 ? "" : "s");
+    if (steps_) line += fmt::format(", {} left", counted(*steps_, "step"));
     fmt::print(stderr, "{}\n", line);
 }
 

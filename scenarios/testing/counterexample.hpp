@@ -44,15 +44,13 @@ std::optional<std::string> content_of(const std::filesystem::path& file);
 // argument may be empty. `choice` sets a variable that selects one case.
 std::string command_of_test(const std::string& rapidcheck_params, const std::string& choice = "");
 
-// An opening that begins with this explains the failure by itself.
-inline constexpr std::string_view assertion_opening = "The test failed at";
-
 struct FailedTest {
     std::string name;
     TestJudge judged;
     std::string command;                              // reruns the shrunk case
     std::string opening;                              // the test's own words, which may be empty
     const test::detail::CallReport* calls = nullptr;  // of a service
+    bool is_explained = false;  // `opening` quotes a failed assertion, which needs no other cause
 };
 
 // Saves the failure of the test. Returns the test's message: the short explanation of the

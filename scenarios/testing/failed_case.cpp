@@ -25,6 +25,10 @@ bool has_failed(const RunResult& result) {
     return !result.findings.empty() && !is_inconclusive(result);
 }
 
+bool is_assertion(const Finding& finding) {
+    return finding.kind.is(scenarios::Variant::property_failed);
+}
+
 bool is_of_step(const Finding& finding) {
     return finding.where.line != 0;
 }
@@ -65,10 +69,9 @@ std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     constexpr std::size_t most_bytes_of_values = 1'000;
     const Finding& finding = failed.result.findings.front();
     std::string text;
-    if (finding.kind.is(scenarios::Variant::property_failed))
-        text =
-            fmt::format("{} {} of simulated time:\n{}", testing::assertion_opening,
-                        to_text(finding.at), indented(printable_lines(failed.objection.message)));
+    if (is_assertion(finding))
+        text = fmt::format("The test failed at {} of simulated time:\n{}", to_text(finding.at),
+                           indented(printable_lines(failed.objection.message)));
     if (!end.values.empty())
         text += "The generated values were:\n" +
                 indented(printable_lines(cut_to(end.values, most_bytes_of_values)));
@@ -110,18 +113,33 @@ scenarios::Scenario simplest_start(const scenarios::JudgedRun& found, const Case
     return fails_alike ? plain : found.scenario;
 }
 
-// Returns the variable with which the test runs nothing but the case of its report.
-std::string choice_of_folder(const std::string& name) {
-    return "WHITEWATER_REPLAY=" + shell_word(testing::folder_of_test(name));
+// Returns the function that gives a repetition of the case the test's own failure. A body doesn't
+// run again, but a run with the same fingerprint would have shown it the same things.
+testing::TestJudge judge_of_repetitions(const FailedCase& failed, const ReportedTest& reported) {
+    return [&](RunResult result) {
+        if (reported.cases.author() != Author::body)
+            return reported.cases.judged(std::move(result), reported.shared);
+        const Finding& finding = failed.result.findings.front();
+        if (is_assertion(finding) && result.fingerprint == failed.result.fingerprint)
+            result.fail_only_by(finding);
+        return result;
+    };
 }
-std::string choice_of_case(const SearchEnd& end) {
-    return end.reproduction.empty() ? "" : "WHITEWATER_CASE=" + shell_word(end.reproduction);
+
+// Returns the message for a body whose steps are no valid scenario.
+std::string unsavable_text(const FailedCase& failed, const SearchEnd& end,
+                           const Diagnostic& reason) {
+    const Finding& finding = failed.result.findings.front();
+    std::string text = opening_of(failed, end) + log_in(end);
+    if (!is_assertion(finding))
+        text += fmt::format("{}: {}\n", finding.id, printable(cut_to(finding.sentence, 1'000)));
+    return text + fmt::format("The run can't be saved as a scenario: {}\n", reason.message);
 }
 
 }  // namespace
 
 bool is_built_in_check(const Finding& finding) {
-    return !is_of_step(finding) && !finding.kind.is(scenarios::Variant::property_failed);
+    return !is_of_step(finding) && !is_assertion(finding);
 }
 
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs) {
@@ -140,7 +158,7 @@ std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& ru
     if (!has_failed(result)) return std::nullopt;
 
     Objection objection{Objection::Kind::failure, "", end.last_call.file, end.last_call.line};
-    if (result.findings.front().kind.is(scenarios::Variant::property_failed)) {
+    if (is_assertion(result.findings.front())) {
         objection.message = end.objection.message;
         if (!end.objection.file.empty()) objection = end.objection;
     }
@@ -155,52 +173,42 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
     const auto& [test, cases, shared] = reported;
     const Finding& finding = failed.result.findings.front();
     const bool is_live = cases.author() == Author::body;
+    const std::string this_case =
+        end.reproduction.empty() ? "" : "WHITEWATER_CASE=" + shell_word(end.reproduction);
+    testing::FailedTest saved{shared.name, judge_of_repetitions(failed, reported),
+                              testing::command_of_test(test.rapidcheck_params, this_case),
+                              log_in(end)};
+    const std::string reproduction = fmt::format("  reproduce it with\n    {}\n", saved.command);
+
     // Parsing gives the steps of a body the lines that they have in the file.
-    const Result<scenarios::Scenario> parsed =
+    const Result<scenarios::Scenario> scenario =
         is_live ? scenarios::parse(print(failed.recording), shared.name) : failed.recording;
-    const std::string case_command =
-        testing::command_of_test(test.rapidcheck_params, choice_of_case(end));
-    if (!parsed)
-        return fmt::format(
-            "{}{}{}The run can't be saved as a scenario: {}\n  reproduce it with\n    {}\n",
-            opening_of(failed, end), log_in(end),
-            finding.kind.is(scenarios::Variant::property_failed)
-                ? ""
-                : fmt::format("{}: {}\n", finding.id, printable(cut_to(finding.sentence, 1'000))),
-            parsed.errors().front().message, case_command);
-    const scenarios::Scenario& scenario = *parsed;
+    if (!scenario) return unsavable_text(failed, end, scenario.errors().front()) + reproduction;
     if (finding.verdict == Verdict::undecided || finding.verdict == Verdict::vacuous)
-        return fmt::format("{}  reproduce it with\n    {}\n",
-                           testing::finding_text(scenario, failed.result), case_command);
+        return testing::finding_text(*scenario, failed.result) + reproduction;
 
     const testing::FurtherKnownIds known(failed.behind);
-    const testing::TestJudge judged = [&](RunResult result) {
-        if (!is_live) return reported.cases.judged(std::move(result), reported.shared);
-        // A run with the same fingerprint has shown the body the same things.
-        const bool is_same_run = result.fingerprint == failed.result.fingerprint;
-        if (finding.kind.is(scenarios::Variant::property_failed) && is_same_run)
-            result.fail_only_by(finding);
-        return result;
-    };
-    const RunResult result = judged(run_here(scenario, testing::run_options()));
+    const RunResult result = saved.judged(run_here(*scenario, testing::run_options()));
     if (!has_failed(result) || result.verdict == Verdict::vacuous)
-        return testing::save_unrepeatable({scenario, failed.result},
-                                          {shared.name, judged, case_command, ""});
+        return testing::save_unrepeatable({*scenario, failed.result}, saved);
 
     std::optional<scenarios::Shrunk> shrunk;
     if (test.shrinks && may_shrink_further(finding, cases.author()))
-        shrunk = testing::shrink_with_progress(simplest_start({scenario, result}, cases), judged);
+        shrunk =
+            testing::shrink_with_progress(simplest_start({*scenario, result}, cases), saved.judged);
     // Only the body can repeat its own run. Any other is in the folder.
-    const bool needs_body = is_live && !shrunk;
-    const testing::FailedTest saved{
-        shared.name, judged,
-        needs_body
-            ? case_command
-            : testing::command_of_test(test.rapidcheck_params, choice_of_folder(shared.name)),
-        (needs_body ? opening_of(failed, end) : "") + log_in(end), cases.call_report()};
+    if (is_live && !shrunk) {
+        saved.opening.insert(0, opening_of(failed, end));
+        saved.is_explained = is_assertion(finding);
+    } else {
+        const std::string folder = shell_word(testing::folder_of_test(shared.name));
+        saved.command =
+            testing::command_of_test(test.rapidcheck_params, "WHITEWATER_REPLAY=" + folder);
+    }
+    saved.calls = cases.call_report();
     if (!shrunk)
-        shrunk = {.scenario = scenario, .finding = result.findings.front(), .is_verbatim = true};
-    return testing::save_counterexample({scenario, result}, *shrunk, saved);
+        shrunk = {.scenario = *scenario, .finding = result.findings.front(), .is_verbatim = true};
+    return testing::save_counterexample({*scenario, result}, *shrunk, saved);
 }
 
 }  // namespace whitewater::test::detail

@@ -34,24 +34,20 @@ bool have_all_ended(const scenarios::Tally& runs) {
 // Returns a failure or a skip if the runs prove too little. `command` repeats them.
 Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const SharedByCases& shared,
                            const std::string& command) {
-    const auto failure = [&shared](const std::string& message) {
-        return shared.about_test(Objection::Kind::failure, message);
-    };
     // A program has other tests beside one that a known bug blocks. But if it blocks random
     // scenarios, too, nothing is left.
     const bool is_search = author == Author::swarm || author == Author::generator;
     if (have_all_ended(runs) && !is_search)
-        return shared.about_test(Objection::Kind::skip,
-                                 "a known failure ended every run, or none was applicable");
+        return shared.skip("a known failure ended every run, or none was applicable");
     const auto* vacuous = runs.exempt(scenarios::ExemptionKind::vacuous_run);
     if (vacuous != nullptr && vacuous->runs == runs.runs)
-        return failure("vacuous: no case has tested what it was meant to: " +
-                       printable(vacuous->example.reason));
+        return shared.failure("vacuous: no case has tested what it was meant to: " +
+                              printable(vacuous->example.reason));
     std::vector<scenarios::Finding> lacks =
         judge_vacuity(runs, testing::run_options().known).findings;
     if (const auto few = judge_share_of_passes(runs)) lacks.push_back(*few);
     if (!lacks.empty())
-        return failure(fmt::format("vacuous: {}: {}\n", lacks[0].id, lacks[0].sentence));
+        return shared.failure(fmt::format("vacuous: {}: {}\n", lacks[0].id, lacks[0].sentence));
     for (const auto& [words, goal] : shared.goals)
         if (!goal.is_reached)
             return {Objection::Kind::failure,
@@ -61,26 +57,21 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
     return {};
 }
 
-std::string tested_raft_line() {
-    return fmt::format("  tested: {}\n",
-                       printable(scenarios::name_for_people(testing::run_options().raft.name)));
-}
-
 // Returns the lines about known failures, so a plain pass has none. With WHITEWATER_VERBOSE=1, or
 // if no run has passed, it adds the Raft, the other exemptions, the checks that ran, and advice.
 std::string remarks_on(scenarios::Tally runs) {
     const auto seed_of = [](scenarios::RunId run) { return fmt::format("seed {}", run.seed); };
     const std::string of_all_runs =
         exemption_lines(judge_vacuity(runs, testing::run_options().known).exemptions);
+    const std::string raft = scenarios::name_for_people(testing::run_options().raft.name);
     const char* const verbose = std::getenv("WHITEWATER_VERBOSE");
     if ((verbose != nullptr && std::string_view(verbose) == "1") || have_all_ended(runs))
-        return tested_raft_line() + exemption_counts(runs, seed_of) + of_all_runs +
-               coverage_and_advice(runs, seed_of);
+        return fmt::format("  tested: {}\n", printable(raft)) + exemption_counts(runs, seed_of) +
+               of_all_runs + coverage_and_advice(runs, seed_of);
     std::erase_if(runs.exemptions, [](const auto& keyed) {
+        using enum scenarios::ExemptionKind;
         const scenarios::Exemption& exemption = keyed.second.example;
-        return !exemption.is(scenarios::ExemptionKind::known) &&
-               !exemption.is(scenarios::ExemptionKind::known_cause) &&
-               !exemption.is(scenarios::ExemptionKind::known_bug);
+        return !exemption.is(known) && !exemption.is(known_cause) && !exemption.is(known_bug);
     });
     return exemption_counts(runs, seed_of) + of_all_runs;
 }
@@ -109,28 +100,19 @@ struct SearchesOfTest {
     }
 };
 
-}  // namespace
-
-class PropertySearch::State {
+class SearchOfCases final : public PropertySearch {
   public:
-    State(RunningTest test, Cases cases) : test_(std::move(test)), cases_(std::move(cases)) {
+    SearchOfCases(RunningTest test, Cases cases)
+        : test_(std::move(test)), cases_(std::move(cases)) {
         shared_.is_searching = test_.wanted_case.empty();
         if (understudy_.fatal_run()) foresight_.emplace(understudy_.fatal_run()->hung_at);
-        std::string mistakes = raft_.mistake();
-        if (mistakes.empty()) mistakes = testing::TestProject::current().mistakes();
-        if (!mistakes.empty())
-            result_ = shared_.about_test(Objection::Kind::mistake, mistakes);
-        else if (!(result_ = result_without_cases()))
-            if (Objection obstacle = cases_->prepare(shared_);
-                obstacle.kind != Objection::Kind::none)
-                result_ = std::move(obstacle);
-        if (!result_ && foresight_) result_ = report_crash(*understudy_.fatal_run());
+        result_ = result_before_first_case();
     }
 
-    const std::string& id() const { return id_; }
-    bool wants_cases() const { return !result_; }
+    std::string id() const override { return id_; }
+    bool wants_cases() const override { return !result_; }
 
-    Objection run_case(std::uint64_t seed) {
+    Objection run_case(std::uint64_t seed) override {
         if (result_ || is_for_our_shrinker()) return {};
         CaseEnd ended = cases_->run(seed, shared_);
         const Objection objection = ended.objection;
@@ -154,7 +136,7 @@ class PropertySearch::State {
         return is_discarded ? objection : Objection{};
     }
 
-    Objection conclude(const SearchEnd& end) {
+    Objection conclude(const SearchEnd& end) override {
         Objection result = result_.value_or(Objection{});
         if (!result_) result = failure_ ? report_failure(end) : result_without_failure(end);
         if (result.kind == Objection::Kind::skip)
@@ -167,6 +149,18 @@ class PropertySearch::State {
     }
 
   private:
+    // Returns nullopt if nothing keeps the cases from running.
+    std::optional<Objection> result_before_first_case() {
+        if (!raft_.mistake().empty()) return shared_.mistake(raft_.mistake());
+        const std::string& mistakes = testing::TestProject::current().mistakes();
+        if (!mistakes.empty()) return shared_.mistake(mistakes);
+        if (std::optional<Objection> result = result_without_cases()) return result;
+        if (Objection obstacle = cases_->prepare(shared_); obstacle.kind != Objection::Kind::none)
+            return obstacle;
+        if (foresight_) return report_crash(*understudy_.fatal_run());
+        return std::nullopt;
+    }
+
     // RapidCheck's shrinking runs the whole body for each try, and ours ends as short without it.
     bool is_for_our_shrinker() const {
         return failure_ && cases_->author() == Author::body &&
@@ -195,17 +189,13 @@ class PropertySearch::State {
             announce_failure();
             return report_failure({});
         }
-        if (runs_.ended > 0)
-            return shared_.about_test(Objection::Kind::skip,
-                                      "a known failure has ended the process");
-        return shared_.about_test(
-            Objection::Kind::failure,
-            fmt::format(
-                "The process has {}, but in no event that these steps repeat. Suspect the test's "
-                "own code, a constructor, a destructor, or a state machine that needs an older "
-                "thread.\n\n{}\n  reproduce it with\n    {}\n",
-                run.hung_at ? "hung" : "died", run.steps,
-                testing::command_of_test(test_.rapidcheck_params)));
+        if (runs_.ended > 0) return shared_.skip("a known failure has ended the process");
+        return shared_.failure(fmt::format(
+            "The process has {}, but in no event that these steps repeat. Suspect the test's "
+            "own code, a constructor, a destructor, or a state machine that needs an older "
+            "thread.\n\n{}\n  reproduce it with\n    {}\n",
+            run.hung_at ? "hung" : "died", run.steps,
+            testing::command_of_test(test_.rapidcheck_params)));
     }
 
     // Returns the result if the user wants another case or a saved one, and otherwise nullopt.
@@ -220,20 +210,16 @@ class PropertySearch::State {
             const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
             if (name == first || name.starts_with(first + ".")) return Objection{};
             if (!name.starts_with("failure_of_"))
-                return shared_.about_test(
-                    Objection::Kind::mistake,
-                    "WHITEWATER_REPLAY: this test's folder is called " + first);
+                return shared_.mistake("WHITEWATER_REPLAY: this test's folder is called " + first);
         }
         if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
         if (test_.wanted_case.starts_with(test + "#")) return Objection{};
-        return shared_.about_test(
-            Objection::Kind::skip,
-            "no case has run, because the one to reproduce is another test's");
+        return shared_.skip("no case has run, because the one to reproduce is another test's");
     }
 
     Objection replay(const scenarios::FailureFolder& folder) {
         const auto mistake = [this](const std::string& message) {
-            return shared_.about_test(Objection::Kind::mistake, "WHITEWATER_REPLAY: " + message);
+            return shared_.mistake("WHITEWATER_REPLAY: " + message);
         };
         const std::string file = folder.file(scenarios::failure_files::shrunk);
         const std::optional<std::string> text = testing::content_of(file);
@@ -262,12 +248,11 @@ class PropertySearch::State {
     Objection result_without_failure(const SearchEnd& end) const {
         if (skip_ && runs_.runs == 0)
             return {Objection::Kind::skip, skip_->message, skip_->file, skip_->line};
-        if (!end.problem.empty()) return shared_.about_test(Objection::Kind::failure, end.problem);
+        if (!end.problem.empty()) return shared_.failure(end.problem);
         if (runs_.runs == 0)
-            return shared_.about_test(Objection::Kind::failure,
-                                      test_.wanted_case.empty()
-                                          ? "no case has run, because RC_PARAMS asks for none"
-                                          : "the case to reproduce is now discarded");
+            return shared_.failure(test_.wanted_case.empty()
+                                       ? "no case has run, because RC_PARAMS asks for none"
+                                       : "the case to reproduce is now discarded");
         if (!test_.wanted_case.empty()) return result_of_one_case();
         return lack_of_evidence(runs_, cases_->author(), shared_,
                                 testing::command_of_test(test_.rapidcheck_params));
@@ -276,8 +261,7 @@ class PropertySearch::State {
     // One case can't be expected to use each feature, or to reach each state.
     Objection result_of_one_case() const {
         if (runs_.runs > 0 && !have_all_ended(runs_)) return {};
-        return shared_.about_test(Objection::Kind::failure,
-                                  "the case to reproduce now ends too early to show anything");
+        return shared_.failure("the case to reproduce now ends too early to show anything");
     }
 
     RunningTest test_;
@@ -300,27 +284,11 @@ class PropertySearch::State {
     testing::ShrinkProgress progress_;
 };
 
-PropertySearch::PropertySearch(RunningTest test, Cases cases) {
+}  // namespace
+
+std::unique_ptr<PropertySearch> begin_search(RunningTest test, Cases cases) {
     testing::has_project(test.caller.file);
-    state_ = std::make_unique<State>(std::move(test), std::move(cases));
-}
-
-PropertySearch::~PropertySearch() = default;
-
-std::string PropertySearch::id() const {
-    return state_->id();
-}
-
-bool PropertySearch::wants_cases() const {
-    return state_->wants_cases();
-}
-
-Objection PropertySearch::run_case(std::uint64_t seed) {
-    return state_->run_case(seed);
-}
-
-Objection PropertySearch::conclude(const SearchEnd& end) {
-    return state_->conclude(end);
+    return std::make_unique<SearchOfCases>(std::move(test), std::move(cases));
 }
 
 // EXPECT_EQ in a property must fail the test even if the caller ignores our result. That result

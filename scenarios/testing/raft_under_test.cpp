@@ -20,6 +20,8 @@
 
 namespace whitewater::testing {
 
+using scenarios::RaftSource;
+
 ChosenRaft& raft_under_test() {
     static ChosenRaft raft;
     return raft;
@@ -44,12 +46,6 @@ void use_raft(const ww_raft& raft) {
     run_options().raft = {guest.title(), &guest};
 }
 
-void use_our_raft() {
-    run_options().consensus = kv::our_raft;
-    run_options().raft = {};
-    raft_under_test() = {};
-}
-
 void use_adapter(const std::string& file) {
     const bool is_program = !adapters::is_shared_object(file);
     if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
@@ -59,10 +55,7 @@ void use_adapter(const std::string& file) {
     if (!raft) throw std::runtime_error(raft.errors().front().message);
     use_raft(**raft);
     raft_under_test().has_objects_of_test = !is_program;
-    if (is_program)
-        raft_under_test().source.command = command;
-    else
-        raft_under_test().source.file = file;
+    raft_under_test().source = is_program ? RaftSource{.command = command} : RaftSource{file};
 }
 
 void use_option(const std::string& name, const std::string& value) {
@@ -96,13 +89,7 @@ std::vector<Diagnostic> fit_to_test(scenarios::Scenario& scenario) {
 }
 
 scenarios::Swarm swarm() {
-    scenarios::Swarm supported;
-    TestProject::current().apply_settings(supported);
-    if (!raft_under_test().guest) return supported;
-    for (const auto& [option, value] : raft_under_test().options)
-        supported.base.setup.options[option] = value;
-    fit_to_guest(supported, *raft_under_test().guest);
-    return supported;
+    return TestProject::current().swarm(raft_under_test().options);
 }
 
 }  // namespace whitewater::testing
@@ -168,7 +155,10 @@ ProjectRaft::ProjectRaft() {
 }
 
 ProjectRaft::~ProjectRaft() {
-    if (is_in_use_) testing::use_our_raft();
+    if (!is_in_use_) return;
+    testing::run_options().consensus = kv::our_raft;
+    testing::run_options().raft = {};
+    testing::raft_under_test() = {};
 }
 
 }  // namespace whitewater::test::detail

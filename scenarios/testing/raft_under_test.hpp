@@ -28,9 +28,6 @@ ChosenRaft& raft_under_test();
 // The options of every run, except for its seed.
 scenarios::RunOptions& run_options();
 
-// Undoes use_raft().
-void use_our_raft();
-
 // Returns the name of the Raft for a report, or "" for ours.
 std::string name_of_raft();
 

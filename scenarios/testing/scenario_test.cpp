@@ -35,9 +35,9 @@ class SeedsOfScenario final : public test::detail::CaseSource {
 
     Objection prepare(const test::detail::SharedByCases& shared) override {
         if (const std::vector<Diagnostic> mistakes = fit_to_test(scenario_); !mistakes.empty())
-            return shared.about_test(Objection::Kind::mistake, to_text(mistakes.front()));
+            return shared.mistake(to_text(mistakes.front()));
         const std::string obstacle = run_options().raft.obstacle(scenario_);
-        return obstacle.empty() ? Objection{} : shared.about_test(Objection::Kind::skip, obstacle);
+        return obstacle.empty() ? Objection{} : shared.skip(obstacle);
     }
 
     test::detail::CaseEnd run(std::uint64_t seed, test::detail::SharedByCases& shared) override {
@@ -137,13 +137,13 @@ Objection test_scenario(const scenarios::Scenario& scenario,
                         const std::vector<std::uint64_t>& seeds,
                         const test::detail::RunningTest& test) {
     const auto cases = std::make_shared<SeedsOfScenario>(scenario);
-    test::detail::PropertySearch search(test, cases);
-    if (!search.wants_cases()) return search.conclude({});
+    const auto search = begin_search(test, cases);
+    if (!search->wants_cases()) return search->conclude({});
     for (const std::uint64_t seed : seeds)
-        if (search.run_case(seed).kind != Objection::Kind::none || cases->has_violated()) break;
-    if (!cases->lacks_violation()) return search.conclude({});
-    return search.conclude({fmt::format("{}: none of {} seeds violates {}", scenario.source.file,
-                                        seeds.size(), scenario.setup.must->property)});
+        if (search->run_case(seed).kind != Objection::Kind::none || cases->has_violated()) break;
+    if (!cases->lacks_violation()) return search->conclude({});
+    return search->conclude({fmt::format("{}: none of {} seeds violates {}", scenario.source.file,
+                                         seeds.size(), scenario.setup.must->property)});
 }
 
 std::vector<ScenarioTest> tests_of(const std::string& source, test::Caller caller) {

@@ -6,7 +6,6 @@
 
 #include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/counterexample.hpp"
-#include "scenarios/triage/known_causes.hpp"
 
 namespace whitewater::testing {
 
@@ -27,16 +26,6 @@ scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
         return std::make_unique<scenarios::LocalExecutor>(with_known_ids(options, known));
     };
     return {executor, options.raft};
-}
-
-// A known failure's rate is that of the project's swarm. A test with its own generator, or with
-// use_option(), may meet that bug far more often.
-bool is_drawn_as_usual(const scenarios::Scenario& scenario, const TestProject& project) {
-    if (!scenario.source.is_random) return false;
-    scenarios::Swarm usual;
-    project.apply_settings(usual);
-    if (const scenarios::GuestRaft* guest = run_options().raft.guest) fit_to_guest(usual, *guest);
-    return print(scenario) == print(random_scenario(scenario.setup.seed, usual));
 }
 
 }  // namespace
@@ -81,7 +70,6 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
         std::erase_if(failure.examples, [](const KeptExample& example) {
             return !example.source.upgrade_from.empty();
         });
-    causes_ = std::make_shared<scenarios::KnownCauses>();
     for (const auto& [name, value] : project.options) options_[name] = value.text;
     for (const scenarios::ProjectValue& setting : project.settings)
         settings_.push_back(setting.text);
@@ -92,11 +80,15 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
     return mistakes_in(project, kept_, run_options().raft);
 }
 
-void TestProject::apply_settings(scenarios::Swarm& swarm) const {
+scenarios::Swarm TestProject::swarm(const scenarios::OptionValues& chosen) const {
+    scenarios::Swarm swarm;
     scenarios::Scenario base = scenarios::parse("wait 1s", "").value();
     base.setup.options = options_;
     override_setup(base, settings_, &swarm.fixed);  // can't fail: read() checked them
+    for (const auto& [option, value] : chosen) base.setup.options[option] = value;
     swarm.base.setup = base.setup;
+    if (const scenarios::GuestRaft* guest = run_options().raft.guest) fit_to_guest(swarm, *guest);
+    return swarm;
 }
 
 const scenarios::RetryResult& TestProject::retry_result_of(const KeptExample& example) {
@@ -115,9 +107,9 @@ const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& fai
             const bool may_fit = (example.cause && has_cause(failed.pattern, *example.cause)) ||
                                  ids_of(failed).contains(example.finding.id);
             if (!kept.entry || !may_fit || retry_results_.contains(example.folder)) continue;
-            causes_->add(kept, example, retry_result_of(example));
+            causes_.add(kept, example, retry_result_of(example));
         }
-    return causes_->owner_of(failed, "");
+    return causes_.owner_of(failed, "");
 }
 
 // Marks the run as ended by a known failure if a kept failure of the project explains each of its
@@ -125,21 +117,24 @@ const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& fai
 std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
                                           scenarios::RunResult& result) {
     if (kept_.empty()) return {};
-    const bool is_drawn = is_drawn_as_usual(scenario, *this);
+    // A known failure's rate is that of the project's swarm. A test with its own generator, or with
+    // use_option(), may meet that bug far more often.
+    const bool is_drawn = scenario.source.is_random &&
+                          print(scenario) == print(random_scenario(scenario.setup.seed, swarm({})));
     // Count passing runs, too, because the frequency of a cause is its share of all random runs.
-    if (is_drawn) causes_->count_random_run({});
+    if (is_drawn) causes_.count_random_run({});
     if (result.findings.empty()) return {};
     const KeptFailure* owner = nullptr;
     std::set<std::string> earlier_owners;
     for (auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
         failed.is_drawn = is_drawn;
-        owner = causes_->owner_of_later(failed, earlier_owners);
+        owner = causes_.owner_of_later(failed, earlier_owners);
         if (owner == nullptr) owner = kept_failure_for(failed);
         if (owner == nullptr) return failed.behind;
         earlier_owners.insert(owner->folder);
         result.exemptions.push_back(exemption_for(failed.finding, *owner));
     }
-    if (owner != nullptr) end_by_known(result, *owner);
+    if (owner != nullptr) end_as_accepted("the known failure " + owner->folder, result);
     return {};
 }
 

@@ -2,17 +2,13 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/triage/known_causes.hpp"
 #include "scenarios/triage/project/retry.hpp"
-
-namespace whitewater::scenarios {
-class KnownCauses;
-}
 
 namespace whitewater::testing {
 
@@ -32,7 +28,9 @@ class TestProject {
     const std::string& mistakes() const { return mistakes_; }
     const scenarios::OptionValues& options() const { return options_; }
     const std::vector<std::string>& settings() const { return settings_; }
-    void apply_settings(scenarios::Swarm& swarm) const;
+    // Returns a swarm with the project's settings, which draws only those that the Raft under test
+    // has. The options in `chosen` win over the project's.
+    scenarios::Swarm swarm(const scenarios::OptionValues& chosen) const;
 
     // Marks the run as ended by a known failure if each of its failures has a known cause.
     // Otherwise, returns the IDs to ignore so that the new failure sets the verdict.
@@ -52,7 +50,7 @@ class TestProject {
     std::vector<std::string> settings_;
     std::vector<scenarios::KeptFailure> kept_;
     std::map<std::string, scenarios::RetryResult> retry_results_;  // by folder
-    std::shared_ptr<scenarios::KnownCauses> causes_;               // null if there is no project
+    scenarios::KnownCauses causes_;
 };
 
 }  // namespace whitewater::testing

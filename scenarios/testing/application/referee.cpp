@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "scenarios/testing/application/reference.hpp"
@@ -79,7 +80,7 @@ class Referee {
         std::vector<const ServiceCall*> newest_first;
         for (calls_ = calls; calls != 0; calls = links_.at(calls).before)
             newest_first.push_back(&links_.at(calls).call);
-        for (; !newest_first.empty(); newest_first.pop_back()) apply(*newest_first.back());
+        for (const ServiceCall* call : std::views::reverse(newest_first)) apply(*call);
     }
 
     void restore_twins() {

@@ -76,9 +76,7 @@ std::optional<Node> Background::victim_of(const Outage& outage, const Cluster& c
 
 // REQUIRES: an outage is in force.
 Duration Background::after_first_end() const {
-    Duration first = Duration::max();
-    for (const Duration end : std::views::values(ends_)) first = std::min(first, end);
-    return first + std::chrono::milliseconds(1);
+    return std::ranges::min(std::views::values(ends_)) + std::chrono::milliseconds(1);
 }
 
 // A short fault of links may meet no message.

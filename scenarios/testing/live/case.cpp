@@ -97,10 +97,9 @@ void Case::object(Objection objection) {
     end_.objection = std::move(objection);
     if (end_.objection.kind != Objection::Kind::failure) return;
     testing::find_place_in_message(end_.objection);
-    end_.assertion =
-        scenarios::make_finding(scenarios::Verdict::expectation, scenarios::failed_property,
-                                testing::in_one_line(end_.objection));
-    end_.assertion = loop_.found_now(end_.assertion);
+    end_.assertion = loop_.found_now(scenarios::make_finding(scenarios::Verdict::expectation,
+                                                             scenarios::failed_property,
+                                                             testing::in_one_line(end_.objection)));
     end_.assertion.sentence.insert(0, "at " + to_text(end_.assertion.at) + ", ");
 }
 
@@ -124,13 +123,12 @@ void Case::end_if_over() const {
 }
 
 void Case::begin_action(Caller caller) {
-    if (is_in_predicate_)
-        end_with(Objection::Kind::mistake, "a predicate must not act on the cluster", caller);
+    if (is_in_predicate_) refuse("a predicate must not act on the cluster", caller);
     if (end_.result)
-        end_with(Objection::Kind::mistake,
-                 "recover() has ended the run, so only queries such as value() may follow; to "
-                 "continue after faults, call heal(), restart(node), and await_convergence()",
-                 caller);
+        refuse(
+            "recover() has ended the run, so only queries such as value() may follow; to "
+            "continue after faults, call heal(), restart(node), and await_convergence()",
+            caller);
     end_if_over();
     end_.last_call = caller;
 }
@@ -147,10 +145,10 @@ void Case::advance(const std::function<bool()>& goes_on) {
     activity().is_simulating = false;
 }
 
-std::vector<scenarios::Step> Case::checked_steps(const std::string& lines, Caller caller) {
+std::vector<scenarios::Step> Case::require(const std::string& lines, Caller caller) {
     Result<std::vector<scenarios::Step>> steps = recording_.parse(lines);
-    if (!steps) end_with(Objection::Kind::mistake, without_place(steps.errors().front()), caller);
-    if (steps->empty()) end_with(Objection::Kind::mistake, "this is no step", caller);
+    if (!steps) refuse(without_place(steps.errors().front()), caller);
+    if (steps->empty()) refuse("this is no step", caller);
     for (const scenarios::Step& step : *steps) check_step(step, caller);
     return std::move(*steps);
 }
@@ -162,28 +160,21 @@ void Case::check_step(const scenarios::Step& step, Caller caller) {
     scenario.steps.push_back(step);
     for (scenarios::Step& unplaced : scenario.steps) unplaced.at = {};
     if (scenario.setup.application && mixes_versions(scenario))
-        end_with(Objection::Kind::mistake,
-                 fmt::format("'{}' changes the version of a Raft; to test an upgrade of your "
-                             "service, set Options::upgrade_from",
-                             step.text),
-                 caller);
+        refuse(fmt::format("'{}' changes the version of a Raft; to test an upgrade of your "
+                           "service, set Options::upgrade_from",
+                           step.text),
+               caller);
     if (const std::string reason = testing::run_options().raft.obstacle(scenario); !reason.empty())
         end_with(kind_of_obstacle(scenario), reason, caller);
-    if (const std::vector<Diagnostic> mistakes = testing::mistakes_for_raft(scenario);
-        !mistakes.empty())
-        end_with(Objection::Kind::mistake, mistakes.front().message, caller);
+    if (const auto mistakes = testing::mistakes_for_raft(scenario); !mistakes.empty())
+        refuse(mistakes.front().message, caller);
     if (const std::string_view instead = why_not_live(step); !instead.empty())
-        end_with(Objection::Kind::mistake,
-                 fmt::format("'{}' works only in a scenario file; {}", step.text, instead), caller);
-}
-
-void Case::require(const std::string& line, Caller caller) {
-    checked_steps(line, caller);
+        refuse(fmt::format("'{}' works only in a scenario file; {}", step.text, instead), caller);
 }
 
 void Case::perform(const std::string& lines, Caller caller) {
     begin_action(caller);
-    for (const scenarios::Step& step : checked_steps(lines, caller)) {
+    for (const scenarios::Step& step : require(lines, caller)) {
         record_and_run(step, caller);
         end_if_over();
     }

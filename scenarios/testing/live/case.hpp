@@ -99,9 +99,13 @@ class Case {
 
     // The functions below are for Cluster. They end the body with an exception if the case is over.
     [[noreturn]] void end_with(Objection::Kind kind, const std::string& message, Caller caller);
+    // Ends the test because the call is wrong.
+    [[noreturn]] void refuse(const std::string& mistake, Caller caller) {
+        end_with(Objection::Kind::mistake, mistake, caller);
+    }
     void perform(const std::string& lines, Caller caller);
-    // Skips the test unless the Raft could run this step.
-    void require(const std::string& line, Caller caller);
+    // Returns the steps in these lines without running them. Skips the test unless the Raft could.
+    std::vector<scenarios::Step> require(const std::string& lines, Caller caller);
     // Returns false after the timeout.
     bool wait_until(const Predicate& predicate, whitewater::Duration timeout, Caller caller);
     // Waits for operations to end, which their clients' timeouts make certain.
@@ -134,7 +138,6 @@ class Case {
     scenarios::RunOptions watching_options();
     void begin_action(Caller caller);
     void end_if_over() const;
-    std::vector<scenarios::Step> checked_steps(const std::string& lines, Caller caller);
     void check_step(const scenarios::Step& step, Caller caller);
     void record_and_run(const scenarios::Step& step, Caller caller);
     void advance(const std::function<bool()>& goes_on);

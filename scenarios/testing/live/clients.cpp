@@ -8,7 +8,6 @@
 
 namespace whitewater::test {
 
-using detail::Objection;
 using OutcomeKind = scenarios::Outcome::Kind;
 
 namespace {
@@ -34,8 +33,7 @@ void Reply::expect_ok(Caller caller) const {
 void Reply::expect_value(const std::optional<std::string>& wanted, Caller caller) const {
     require_origin(case_);
     if (!returns_value(*this))
-        case_->end_with(Objection::Kind::mistake,
-                        "only a get or a call has a value; call expect_ok()", caller);
+        case_->refuse("only a get or a call has a value; call expect_ok()", caller);
     const scenarios::Outcome demanded{wanted ? OutcomeKind::value : OutcomeKind::none,
                                       wanted.value_or("")};
     case_->require(
@@ -60,9 +58,8 @@ Reply PendingReply::await(Caller caller) const {
         case_->wait_for_clients([this](const ClusterView&) { return is_done(); }, caller);
     const auto index = case_->cluster().operations().history().find({operation_});
     if (!index)
-        case_->end_with(Objection::Kind::mistake,
-                        "the run has ended before this operation could begin; await it earlier",
-                        caller);
+        case_->refuse("the run has ended before this operation could begin; await it earlier",
+                      caller);
     Reply reply;
     static_cast<Operation&>(reply) = detail::operation_at(*index, *case_);
     reply.case_ = case_;
@@ -79,8 +76,7 @@ Client Client::via(Node server) const {
 std::string Client::step_for(const char* verb, const Texts& texts, Caller caller) const {
     const auto clients = static_cast<int>(case_->recording().setup.clients);
     if (number_ < 1 || number_ > clients)
-        case_->end_with(
-            Objection::Kind::mistake,
+        case_->refuse(
             fmt::format("there is no c{}, because Options::clients is {}", number_, clients),
             caller);
     std::string line = fmt::format("c{} {}", number_, verb);

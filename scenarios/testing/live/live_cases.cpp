@@ -56,17 +56,17 @@ class LiveCases final : public CaseSource {
 
     Objection prepare(const SharedByCases& shared) override {
         Result<scenarios::Scenario> start = start_of(options_);
-        if (!start) return shared.about_test(Objection::Kind::mistake, to_text(start.errors()[0]));
+        if (!start) return shared.mistake(to_text(start.errors()[0]));
         if (const std::string_view mistake = mistake_in(options_); !mistake.empty())
-            return shared.about_test(Objection::Kind::mistake, std::string(mistake));
+            return shared.mistake(std::string(mistake));
         start_ = std::move(*start);
         start_.source.file = shared.name;
         if (options_.state_machine)
             start_.setup.application =
                 fmt::format("{} in {}", class_name_in(options_.state_machine), shared.name);
         const std::string obstacle = testing::run_options().raft.obstacle(start_);
-        return obstacle.empty() ? Objection{}
-                                : shared.about_test(kind_of_obstacle(start_), obstacle);
+        if (obstacle.empty()) return {};
+        return {kind_of_obstacle(start_), obstacle, shared.caller.file, shared.caller.line};
     }
 
     // The case is destroyed before this returns, because only one cluster may exist at a time.

@@ -28,9 +28,8 @@ NodeId existing_server(detail::Case& live, Node node, Caller caller) {
     const std::uint32_t count = live.recording().setup.machines();
     const NodeId id{static_cast<std::uint32_t>(node)};
     if (id.value < 1 || id.value > count)
-        live.end_with(Objection::Kind::mistake,
-                      fmt::format("there is no {}: the nodes are n1..n{}", to_string(node), count),
-                      caller);
+        live.refuse(fmt::format("there is no {}: the nodes are n1..n{}", to_string(node), count),
+                    caller);
     return id;
 }
 
@@ -98,7 +97,7 @@ std::optional<std::string> ClusterView::value(Node node, const std::string& key,
 
 const StateMachine* ClusterView::state_machine(Node node, Caller caller) const {
     if (!case_->recording().setup.application)
-        case_->end_with(Objection::Kind::mistake, "state() needs Options::state_machine", caller);
+        case_->refuse("state() needs Options::state_machine", caller);
     const kv::Store* store = case_->cluster().store(existing_server(*case_, node, caller));
     // A store has no application after a restore that has failed.
     const kv::Application* application = store == nullptr ? nullptr : store->application();
@@ -107,10 +106,10 @@ const StateMachine* ClusterView::state_machine(Node node, Caller caller) const {
 
 const void* ClusterView::started_server(Node node, Caller caller) const {
     if (!testing::raft_under_test().has_objects_of_test)
-        case_->end_with(Objection::Kind::mistake,
-                        "server_object() needs an adapter without threads, which WHITEWATER_RAFT "
-                        "or WHITEWATER_ADAPTER names",
-                        caller);
+        case_->refuse(
+            "server_object() needs an adapter without threads, which WHITEWATER_RAFT "
+            "or WHITEWATER_ADAPTER names",
+            caller);
     const NodeId id = existing_server(*case_, node, caller);
     const bool is_up = case_->cluster().store(id) != nullptr;
     return is_up ? case_->cluster().consensus(id).started_server() : nullptr;

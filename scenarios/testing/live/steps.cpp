@@ -11,8 +11,6 @@
 
 namespace whitewater::test {
 
-using detail::Objection;
-
 Client Cluster::client(int number) {
     return {*case_, number};
 }
@@ -22,8 +20,7 @@ void Cluster::start_workload(const Workload& workload, Caller caller) {
         {{"get", workload.gets}, {"put", workload.puts}, {"append", workload.appends}}};
     std::int64_t weight_left = std::int64_t{workload.gets} + workload.puts + workload.appends;
     if (std::min({workload.gets, workload.puts, workload.appends}) < 0 || weight_left == 0)
-        case_->end_with(Objection::Kind::mistake,
-                        "a workload needs a positive weight, and can have no negative one", caller);
+        case_->refuse("a workload needs a positive weight, and can have no negative one", caller);
     // A load would use `put` in place of a request that the Raft lacks, but the test may look at
     // it.
     if (workload.appends > 0) case_->require("c1 append x 1", caller);
@@ -55,8 +52,6 @@ void Cluster::stop_workload(Caller caller) {
     if (!so_far.setup.application || has_step_of<scenarios::Load>(so_far))
         step("stop load", caller);
 }
-
-// Turns a test's waits and faults into steps.
 
 void Cluster::step(const std::string& line, Caller caller) {
     case_->perform(line, caller);
@@ -137,8 +132,7 @@ void Cluster::recover(Caller caller) {
 }
 
 void Cluster::start_outages(const std::vector<Outage>& plan, OutageLimits limits, Caller caller) {
-    if (limits.max_down < 1)
-        case_->end_with(Objection::Kind::mistake, "max_down must be at least 1", caller);
+    if (limits.max_down < 1) case_->refuse("max_down must be at least 1", caller);
     case_->background().add({{plan.begin(), plan.end()}, limits, now(), caller});
     case_->background().advance(*this);
 }

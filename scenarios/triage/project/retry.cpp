@@ -99,8 +99,7 @@ class Retrier {
     }
 
     bool is_kept_failure(const Finding& finding) const {
-        const std::string& id = example_.finding.id;
-        return finding.is_stored_as(id);
+        return finding.is_stored_as(example_.finding.id);
     }
 
     bool resembles(const Finding& finding) const {
@@ -198,10 +197,6 @@ std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult
 
 Exemption exemption_for(const Finding& finding, const KeptFailure& known) {
     return {id_of(ExemptionKind::known_cause), finding.id, "it has the cause of " + known.folder};
-}
-
-void end_by_known(RunResult& result, const KeptFailure& known) {
-    end_as_accepted("the known failure " + known.folder, result);
 }
 
 void end_as_accepted(const std::string& failure, RunResult& result) {

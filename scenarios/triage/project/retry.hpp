@@ -54,8 +54,6 @@ std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult
 
 // Returns the note that replaces a finding which has the same cause as a known failure.
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);
-// Turns a failed run into one that the known failure has ended: it neither passes nor fails.
-void end_by_known(RunResult& result, const KeptFailure& known);
 // Marks a failed run as neither passed nor failed, because its failure is accepted. `failure` names
 // that failure in the message.
 void end_as_accepted(const std::string& failure, RunResult& result);

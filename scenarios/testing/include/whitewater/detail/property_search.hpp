@@ -93,25 +93,19 @@ struct SearchEnd {
 // Judges the cases of one test, and remembers the latest that has failed.
 class PropertySearch {
   public:
-    PropertySearch(RunningTest test, Cases cases);
-    ~PropertySearch();
-    PropertySearch(const PropertySearch&) = delete;
-    PropertySearch& operator=(const PropertySearch&) = delete;
+    virtual ~PropertySearch() = default;
 
     // Returns "SUITE.TEST#2" for the second search of that test.
-    std::string id() const;
+    virtual std::string id() const = 0;
     // Returns false if the result is clear without a further case.
-    bool wants_cases() const;
+    virtual bool wants_cases() const = 0;
     // Returns `none`, `failure`, or `discard`. After the first failure, a case fails only if it
     // does so in the same way.
-    Objection run_case(std::uint64_t seed);
+    virtual Objection run_case(std::uint64_t seed) = 0;
     // Saves the failure, if there is one. Returns the result of the test.
-    Objection conclude(const SearchEnd& end);
-
-  private:
-    class State;
-    std::unique_ptr<State> state_;
+    virtual Objection conclude(const SearchEnd& end) = 0;
 };
+std::unique_ptr<PropertySearch> begin_search(RunningTest test, Cases cases);
 
 // Reports the result of a holds_for_* function, and returns its value.
 bool holds(const Objection& result);

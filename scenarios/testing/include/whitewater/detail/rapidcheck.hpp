@@ -136,9 +136,9 @@ inline Objection search_with_rapidcheck(RunningTest test, Cases cases,
     test.is_inside_property =
         ShrunkValues::Current::value() != rc::gen::detail::param::CurrentHandler::defaultValue();
     test.current_exception = current_exception;
-    PropertySearch search(std::move(test), std::move(cases));
-    if (!search.wants_cases()) return search.conclude({});
-    return search.conclude(end_of(run_cases(search, config, only_seed), search.id()));
+    const std::unique_ptr<PropertySearch> search = begin_search(std::move(test), std::move(cases));
+    if (!search->wants_cases()) return search->conclude({});
+    return search->conclude(end_of(run_cases(*search, config, only_seed), search->id()));
 }
 
 }  // namespace whitewater::test::detail
