@@ -15,7 +15,6 @@
 #include "scenarios/run/storm.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/text.hpp"
-#include "sim/base/words.hpp"
 
 namespace whitewater::scenarios {
 
@@ -28,17 +27,6 @@ bool begins_with_violation_of(const explain::Explanation& story, const Finding& 
 }
 
 constexpr const char* found_files = "files";  // with a folder for each server
-
-std::string command_without_comment(const FailureOrigin& origin, const std::string& file,
-                                    std::uint64_t seed) {
-    if (origin.needs_test) return origin.test_command;
-    std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
-                                      option_words(origin.options));
-    if (origin.source.is_empty()) return command + origin.raft_option;
-    command += " " + raft_words(origin.source);
-    for (const std::string& flag : origin.raft_flags) command += " " + flag;
-    return command;
-}
 
 // Removes the files of an earlier failure, except those that are always overwritten. Unknown files
 // in harm/ belong to the user, so they stay.
@@ -68,14 +56,34 @@ void recall_difference(const FailureFolder& folder, RecordedRun& run) {
         "in an earlier form of this run:\n" + folder.text_of(failure_files::difference);
 }
 
+// Returns a sentence on the result of a search for harm. `is_linked` says whether the explanation
+// of the harm begins with the violation.
+std::string harm_note_for(const HarmSearchResult& search, bool is_linked) {
+    std::string note =
+        fmt::format("No harm was found in {} further runs, which doesn't prove that there is none.",
+                    search.runs);
+    if (search.harm)
+        note = fmt::format("In another run, a violation with this ID {} {}: {}",
+                           is_linked ? "leads to" : "precedes", search.harm->finding.id,
+                           search.harm->finding.sentence);
+    if (search.cutoff == Cutoff::time)
+        note += " The search stopped at its time limit, so another machine may find more.";
+    return printable(note);
+}
+
 }  // namespace
 
 std::string FolderWriter::text_of(const Shrunk& shrunk) const {
     return with_found_with(to_text(shrunk), failure_origin_.raft);
 }
 
+std::string FolderWriter::text_of_file(const Scenario& scenario) const {
+    return with_found_with(print(scenario), failure_origin_.raft);
+}
+
+// A report gets the command without this comment, because zsh takes a pasted one for arguments.
 std::string FolderWriter::command_for(const std::string& file, std::uint64_t seed) const {
-    std::string command = command_without_comment(failure_origin_, file, seed);
+    std::string command = failure_origin_.command_for(file, seed);
     if (!failure_origin_.needs_test && !failure_origin_.source.is_empty())
         command += "   # " + printable(failure_origin_.raft);
     return command;
@@ -107,27 +115,26 @@ bool FolderWriter::save_without_report(const FailureFolder& folder, const Scenar
                                        const RunResult& result, const std::string& symptom) {
     Json verdict = verdict_json(scenario, result, failure_origin_, folder.path());
     if (!symptom.empty()) verdict["symptom"] = symptom;
-    if (!begin(folder, with_found_with(print(scenario), failure_origin_.raft), json_line(verdict)))
-        return false;
+    if (!begin(folder, text_of_file(scenario), json_line(verdict))) return false;
     if (!result.standard_error.empty())
         write(folder.file(failure_files::standard_error), result.standard_error);
     return true;
 }
 
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
-                        const RunResult& result, const std::string& symptom) {
-    return save_without_report(folder, scenario, result, symptom) &&
+                        const RunResult& result) {
+    return save_without_report(folder, scenario, result, "") &&
            add_report(folder, scenario, result);
 }
 
 bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scenario,
                               const RunResult& result) {
-    const std::string text = with_found_with(print(scenario), failure_origin_.raft);
+    const std::string text = text_of_file(scenario);
     // Parse the saved text again, so that line numbers in the report refer to that file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
     run.scenario.source.has_storm_limit = was_ended_by_storm(result);
-    ReportContext context{failure_files::scenario, text};
-    context.is_shrunk = false;
+    const ReportContext context{failure_origin_, failure_files::scenario, text,
+                                "It hasn't been shrunk."};
     if (!write_run_files(folder, run, failure_files::trace) ||
         !write(folder.file(failure_files::report), report_of(run, context)))
         return false;
@@ -138,8 +145,7 @@ bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scena
 // Writes plain.scenario, in which each fault is a step, if that version fails with the same ID.
 void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun& run) {
     const auto save_as_plain = [&](const Scenario& scenario) {
-        write(folder.file(failure_files::plain),
-              with_found_with(print(scenario), failure_origin_.raft));
+        write(folder.file(failure_files::plain), text_of_file(scenario));
     };
     // Without chaos, each fault is a step already, and no further run has to confirm that.
     if (!has_step_of<Chaos>(run.scenario)) return save_as_plain(run.scenario);
@@ -170,43 +176,40 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
                        const HarmSearchResult& search) {
     if (!keep_earlier(folder, shrunk)) return false;
-    const char* cutoff =
-        search.cutoff == Cutoff::time
-            ? " The search stopped at its time limit, so another machine may find more."
-            : "";
-    std::string note = fmt::format(
-        "No harm was found in {} further runs, which doesn't prove that there is none.{}",
-        search.runs, cutoff);
-    ReportContext context = context_of(shrunk);
-    context.harm_note = note;
-    // If this stays empty, save_shrunk() writes the report of the broken rule's own run.
-    std::string report;
+    bool is_linked = false;
+    std::string report;  // if this stays empty, the report describes the broken rule's own run
     if (const std::optional<Shrunk>& harm = search.harm) {
-        const FailureFolder harm_folder(folder.file(failure_files::harm));
-        if (!keep_earlier(harm_folder, *harm)) return false;
-        const std::optional<RunResult> result = result_of(harm->scenario);
-        if (!result || result->findings.empty()) return false;
-        if (!save(harm_folder, harm->scenario, *result)) return false;
-        ReportContext harm_context = context_of(*harm);
-        harm_context.harm_id = harm->finding.id;
-        std::optional<RecordedRun> run = save_shrunk(harm_folder, *harm, harm_context, "");
+        std::optional<RecordedRun> run =
+            save_harm(FailureFolder(folder.file(failure_files::harm)), *harm);
         if (!run) return false;
         recall_difference(folder, *run);
         // The search matches violations by ID, so another bug may be behind the one in that run. It
         // also takes whatever `--known` would excuse, which needn't depend on the violation.
-        const bool is_linked = begins_with_violation_of(run->explanation, shrunk.finding);
-        note = printable(fmt::format("In another run, a violation with this ID {} {}: {}{}",
-                                     is_linked ? "leads to" : "precedes", harm->finding.id,
-                                     harm->finding.sentence, cutoff));
+        is_linked = begins_with_violation_of(run->explanation, shrunk.finding);
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
         // describes the run with the harm, unless that may have another bug.
-        harm_context.rule_id = shrunk.finding.id;
-        harm_context.scenario_file = "harm.scenario";
-        context.harm_note = note;
-        if (search.continues_failure && is_linked) report = report_of(*run, harm_context);
+        ReportContext of_harm = context_of(*harm);
+        of_harm.harm_id = harm->finding.id;
+        of_harm.rule_id = shrunk.finding.id;
+        of_harm.scenario_file = "harm.scenario";
+        if (search.continues_failure && is_linked) report = report_of(*run, of_harm);
     }
+    ReportContext context = context_of(shrunk);
+    context.harm_note = harm_note_for(search, is_linked);
     return save_shrunk(folder, shrunk, context, report) &&
-           write(folder.file(failure_files::harm_note), note + "\n");
+           write(folder.file(failure_files::harm_note), context.harm_note + "\n");
+}
+
+// Makes the complete folder of a run with harm. Returns nullopt where add() returns false.
+std::optional<RecordedRun> FolderWriter::save_harm(const FailureFolder& folder,
+                                                   const Shrunk& harm) {
+    if (!keep_earlier(folder, harm)) return std::nullopt;
+    const std::optional<RunResult> result = result_of(harm.scenario);
+    if (!result || result->findings.empty() || !save(folder, harm.scenario, *result))
+        return std::nullopt;
+    ReportContext context = context_of(harm);
+    context.harm_id = harm.finding.id;
+    return save_shrunk(folder, harm, context, "");
 }
 
 // Copies an existing shrunk.scenario to earlier-N.scenario if it differs from the new one, because
@@ -219,9 +222,7 @@ bool FolderWriter::keep_earlier(const FailureFolder& folder, const Shrunk& shrun
             return keep(folder.file(earlier), folder.file(name));
 }
 
-// Runs the shrunk scenario as it will be saved, so that line numbers fit, and writes its files. If
-// `report` isn't empty, it becomes REPORT.md in place of this run's report. Returns nullopt if the
-// run doesn't fail, or if a file can't be written.
+// The scenario runs as it will be saved, so that line numbers fit.
 std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder,
                                                      const Shrunk& shrunk,
                                                      const ReportContext& context,
@@ -274,25 +275,12 @@ bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run
 }
 
 ReportContext FolderWriter::context_of(const Shrunk& shrunk) const {
-    ReportContext context{failure_files::shrunk, text_of(shrunk)};
-    context.cutoff = cutoff_note(shrunk);
-    return context;
+    return {failure_origin_, failure_files::shrunk, text_of(shrunk), cutoff_note(shrunk)};
 }
 
-// Returns the text of REPORT.md. It first completes `context` with the command that repeats the
-// run, and with the copies of servers' files that the folder has.
+// Returns the text of REPORT.md. It first completes `context` with what the folder has: the verdict
+// on an upgrade, and the copies of servers' files.
 std::string FolderWriter::report_of(const RecordedRun& run, ReportContext context) const {
-    const RaftSource& source = failure_origin_.source;
-    // zsh takes a pasted comment for arguments, so the command has none.
-    context.command =
-        command_without_comment(failure_origin_, context.scenario_file, run.result.seed);
-    // A name such as @etcd is no path, and works in any directory.
-    context.has_paths =
-        !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
-    context.raft_option = failure_origin_.raft_option;
-    context.is_for_student = failure_origin_.is_course_lab;
-    // The report then tells the user to run the test with the folder.
-    if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
     // A broken rule's report may describe the run in its harm/.
     const FailureFolder of_report(folder.file(context.rule_id.empty() ? "." : ".."));

@@ -22,12 +22,10 @@ class FolderWriter {
     virtual ~FolderWriter() = default;
 
     // Creates the folder for a run that failed, and removes the files of an earlier failure there.
-    // `symptom` is the finding ID with which the failure began, if that is known. Returns false if
-    // something could not be written.
-    bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result,
-              const std::string& symptom = "");
+    // Returns false if something could not be written.
+    bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result);
     // Like save(), but writes only the files that other commands need to repeat the run. It doesn't
-    // run the scenario.
+    // run the scenario. `symptom` is the finding ID with which the failure began, or "".
     bool save_without_report(const FailureFolder& folder, const Scenario& scenario,
                              const RunResult& result, const std::string& symptom);
     // Adds the report, the trace, and the page to a folder from save_without_report(). This takes
@@ -70,6 +68,7 @@ class FolderWriter {
                const std::string& verdict);
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
     void add_plain_form(const FailureFolder& folder, const RecordedRun& run);
+    std::optional<RecordedRun> save_harm(const FailureFolder& folder, const Shrunk& harm);
     // Runs the shrunk scenario, and writes its files. If `report` isn't empty, it becomes REPORT.md
     // in place of this run's report. Returns the run, or nullopt in the cases where add() returns
     // false.
@@ -77,6 +76,7 @@ class FolderWriter {
                                            const ReportContext& context, const std::string& report);
     // Records the run, and writes its command, trace, page, and list of calls, but not the report.
     bool write_run_files(const FailureFolder& folder, RecordedRun& run, const char* trace_name);
+    std::string text_of_file(const Scenario& scenario) const;
     ReportContext context_of(const Shrunk& shrunk) const;
     std::string report_of(const RecordedRun& run, ReportContext context) const;
 

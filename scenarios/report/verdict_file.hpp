@@ -12,24 +12,6 @@
 
 namespace whitewater::scenarios {
 
-// How the failure was found: the options, the Raft, and the test program. The folder saves this, so
-// that the failure can be repeated.
-struct FailureOrigin {
-    SavedOptions options;  // without the settings that the scenario has
-    std::string raft{};    // the Raft's title and hash; empty for our own Raft
-    RaftSource source{};   // relative to the working directory
-    std::vector<std::string> raft_flags{};
-    // The command of a test program that repeats the failure; empty for the command line.
-    std::string test_command{};
-    bool needs_test = false;     // only the test program can repeat the failure
-    OptionValues defaults{};     // the default values of the adapter's options
-    bool is_course_lab = false;  // the Raft is a student's solution of MIT's lab
-    // The IDs in `options.known` that no user has declared. They are other failures of the run,
-    // which would hide this one.
-    std::set<std::string> behind{};
-    std::string raft_option{};  // what a command needs to select the Raft, after a space
-};
-
 // The part of verdict.json with which `replay`, `shrink`, and `test` repeat the failure. The paths
 // in `source` start in `directory`.
 struct SavedVerdict : FailureOrigin {

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
+#include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/store/trace_schema.hpp"
@@ -52,7 +54,7 @@ struct CallItem {
     // The priority of an item if the list is too long. The last two ranks are never listed.
     enum class Rank : std::uint8_t { near_cause, in_story, ordinary, repeated, late };
 
-    std::size_t call = 0;  // its index among the parts, plus 1; 0: it is an event
+    const CallPart* call = nullptr;  // null: it is an event
     NodeId node;
     Time time;
     std::string head;
@@ -68,10 +70,11 @@ class CallList {
         const std::set<sim::Seq> elect_faults = faults_of_elect(run.trace);
         std::size_t next = 0;
         for (const sim::Record& event : run.trace.records) {
-            for (; next < run.calls.size() && run.calls[next].after < event.seq; ++next) add(next);
+            for (; next < run.calls.size() && run.calls[next].after < event.seq; ++next)
+                add(run.calls[next]);
             if (!elect_faults.contains(event.seq)) add(event);
         }
-        for (; next < run.calls.size(); ++next) add(next);
+        for (; next < run.calls.size(); ++next) add(run.calls[next]);
         mark_repeats();
         rank();
     }
@@ -79,35 +82,34 @@ class CallList {
     // Returns the list of calls, with `mark` beside the one that caused the failure. One line
     // counts each series of items that were left out.
     std::string text(const std::string& mark) const {
-        const std::vector<bool> listed = choose(largest_call_list);
+        const std::vector<bool> listed = choose();
         std::string text;
-        std::size_t repeated = 0;
-        std::size_t others = 0;
-        // The pass after the last item counts those that were left out at the end.
-        for (std::size_t i = 0; i <= items_.size(); ++i) {
-            if (i < items_.size() && !listed[i]) {
-                ++(items_[i].rank == CallItem::Rank::repeated ? repeated : others);
-                continue;
-            }
-            if (others > 0)
-                text += fmt::format("{:11}... {} more, left out\n", "", others + repeated);
-            else if (repeated > 0)
-                text += fmt::format("{:11}... {} idle or repeated\n", "", repeated);
-            repeated = others = 0;
-            if (i < items_.size())
-                text += text_of(i, i == cause_ ? "   <== " + mark : "", max_bytes_of(i));
+        std::size_t next = 0;  // the first item that is neither listed nor counted yet
+        for (std::size_t i = 0; i < items_.size(); ++i) {
+            if (!listed[i]) continue;
+            text += omission_line(std::exchange(next, i + 1), i);
+            text += text_of(i, i == cause_ ? "   <== " + mark : "", max_bytes_of(i));
         }
-        return text;
+        return text + omission_line(next, items_.size());
     }
 
     std::string last() const {
         constexpr std::size_t room = 700;
         for (std::size_t i = items_.size(); i-- > 0;)
-            if (items_[i].call != 0) return text_of(i, "", room);
+            if (items_[i].call != nullptr) return text_of(i, "", room);
         return {};
     }
 
   private:
+    // Returns the line that counts the items from `first` up to, but not including, `end`.
+    std::string omission_line(std::size_t first, std::size_t end) const {
+        const auto gap = std::span(items_).subspan(first, end - first);
+        if (gap.empty()) return {};
+        const auto repeated = std::ranges::count(gap, CallItem::Rank::repeated, &CallItem::rank);
+        return fmt::format("{:11}... {} {}\n", "", gap.size(),
+                           repeated == std::ssize(gap) ? "idle or repeated" : "more, left out");
+    }
+
     std::size_t max_bytes_of(std::size_t index) const {
         return index == cause_ ? max_cause_bytes : max_call_bytes;
     }
@@ -121,7 +123,7 @@ class CallList {
     // call.
     void add(const sim::Record& event) {
         if (is_between_calls(event)) {
-            items_.push_back({0, event.node, event.time,
+            items_.push_back({nullptr, event.node, event.time,
                               fmt::format("{:>10} -- {}", time_with_six_decimals(event.time),
                                           line_of(formatter_.describe(event)))});
             items_.back().rank = CallItem::Rank::in_story;
@@ -138,16 +140,15 @@ class CallList {
         }
     }
 
-    // Adds the part `run_.calls[index]` to the list. A call begins a new item, and an action or a
-    // logged line joins the latest item of its server.
-    void add(std::size_t index) {
-        const CallPart& part = run_.calls[index];
+    // Adds a part of the calls to the list. A call begins a new item, and an action or a logged
+    // line joins the latest item of its server.
+    void add(const CallPart& part) {
         std::string text = part.text;
         if (part.kind == CallPart::Kind::call) {
             if (const sim::Record* input = input_of_call(run_, part))
                 text = formatter_.describe_at_node(*input);
             latest_[part.node] = items_.size();
-            items_.push_back({index + 1, part.node, part.time,
+            items_.push_back({&part, part.node, part.time,
                               fmt::format("{:>10} {} {}", time_with_six_decimals(part.time),
                                           name_of(part.node), line_of(text))});
         }
@@ -176,31 +177,28 @@ class CallList {
     void mark_repeats() {
         std::map<NodeId, std::set<std::string>> seen;
         for (CallItem& item : items_) {
-            if (item.call == 0) continue;
+            if (item.call == nullptr) continue;
             if (item.changes) seen[item.node].clear();
-            const CallPart::Topic topic = run_.calls[item.call - 1].topic;
+            const CallPart::Topic topic = item.call->topic;
             const bool is_hidden_traffic = hides_log_ && topic == CallPart::Topic::traffic;
-            const bool is_idle = item.actions.empty() && (topic == CallPart::Topic::tick ||
-                                                          is_sync(item) || is_hidden_traffic);
+            const sim::Record* const input = input_of_call(run_, *item.call);
+            const bool is_sync = input != nullptr && input->kind == sim::Kind::sync_done;
+            const bool is_idle = item.actions.empty() &&
+                                 (topic == CallPart::Topic::tick || is_sync || is_hidden_traffic);
             if (is_idle || !seen[item.node].insert(item.meaning).second)
                 item.rank = CallItem::Rank::repeated;
         }
-    }
-
-    bool is_sync(const CallItem& item) const {
-        const sim::Record* const input = input_of_call(run_, run_.calls[item.call - 1]);
-        return input != nullptr && input->kind == sim::Kind::sync_done;
     }
 
     // Finds the item of the cause, and gives each item its priority for a list that is too long.
     // The cause and the nearest calls of its server come first, and then the calls that the
     // explanation cites.
     void rank() {
-        // As in CallItem::call, these are indexes plus 1, because 0 stands for an event.
-        std::set<std::size_t> in_story;
+        std::vector<const CallPart*> in_story;
         for (const explain::Sentence& sentence : run_.explanation.sentences)
             for (const sim::Seq event : sentence.events)
-                if (const auto call = call_of_event(run_, event)) in_story.insert(*call + 1);
+                if (const auto call = call_of_event(run_, event))
+                    in_story.push_back(&run_.calls[*call]);
         const std::optional<std::size_t> cause = call_of_cause(run_);
         // After the failure, only the calls that the explanation names are of interest.
         const Time end =
@@ -209,10 +207,14 @@ class CallList {
         for (std::size_t i = 0; i < items_.size(); ++i) {
             if (items_[i].time > end && items_[i].rank != CallItem::Rank::repeated)
                 items_[i].rank = CallItem::Rank::late;
-            if (in_story.contains(items_[i].call)) items_[i].rank = CallItem::Rank::in_story;
-            if (cause && items_[i].call == *cause + 1) cause_ = i;
+            if (std::ranges::contains(in_story, items_[i].call))
+                items_[i].rank = CallItem::Rank::in_story;
+            if (cause && items_[i].call == &run_.calls[*cause]) cause_ = i;
         }
-        if (cause_ == items_.size()) return;
+        if (cause_ < items_.size()) rank_near_cause();
+    }
+
+    void rank_near_cause() {
         items_[cause_].rank = CallItem::Rank::near_cause;
         const auto add_neighbor = [this](CallItem& item, std::size_t& count) {
             if (item.node != items_[cause_].node || item.rank == CallItem::Rank::repeated) return;
@@ -226,8 +228,8 @@ class CallList {
     }
 
     // Returns for each item whether it is listed. Items are taken by their rank, and then by their
-    // distance from the cause, until their text fills `room` bytes.
-    std::vector<bool> choose(std::size_t room) const {
+    // distance from the cause, until their text fills the list.
+    std::vector<bool> choose() const {
         // Calls before the cause matter more than those after it.
         constexpr std::size_t factor_after_cause = 4;
         std::vector<std::tuple<CallItem::Rank, std::size_t, std::size_t>> order;
@@ -245,7 +247,7 @@ class CallList {
             const bool has_gap_before = i > 0 && !listed[i - 1];
             used += text_of(i, "", max_bytes_of(i)).size() +
                     (has_gap_before && !listed[i + 1] ? omission_line_bytes : 0);
-            if (used > room) break;
+            if (used > largest_call_list) break;
             listed[i] = true;
         }
         return listed;

@@ -1,6 +1,8 @@
 // The table of common names.
 #include "scenarios/report/markdown/common_name.hpp"
 
+#include "sim/base/text.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -92,8 +94,7 @@ constexpr CommonName common_name_rows[] = {
 
 const CommonName* common_name_for(const std::string& word) {
     for (const CommonName& row : common_name_rows)
-        if (!word.empty() && (" " + std::string(row.findings) + " ").contains(" " + word + " "))
-            return &row;
+        if (std::ranges::contains(parts_between(row.findings), word)) return &row;
     return nullptr;
 }
 

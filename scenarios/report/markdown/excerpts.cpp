@@ -15,14 +15,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-std::string first_lines(const std::vector<std::string>& lines, std::size_t most) {
-    constexpr std::size_t widest = 200;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(lines.size(), most); ++i)
-        text += cut_to(lines[i], widest) + "\n";
-    return text;
-}
-
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
     std::string text = crash_stack_lines(finding);
     const std::string lines = relevant_stderr_lines(finding, standard_error);
@@ -37,28 +29,28 @@ std::string crash_excerpt(const Finding& finding, std::string_view standard_erro
 // are the adapter's, and wait for the network.
 std::string stuck_threads(std::string_view stacks) {
     constexpr std::size_t most_lines = 8;
+    constexpr std::size_t widest = 200;
     constexpr std::size_t frames_of_a_loop = 2;
     const std::vector<std::string_view> lines = lines_of(stacks);
-    std::vector<std::string> stuck;
+    std::string stuck;
+    std::size_t quoted = 0;
+    const auto is_caller = [](std::string_view line) { return line.contains(" called by "); };
+    const auto is_of_adapter = [](std::string_view line) { return line.contains(" main."); };
     // Each round takes one thread: a line with its state and top frame, and then its callers.
     for (auto first = lines.begin(); first != lines.end();) {
-        const auto end = std::find_if(first + 1, lines.end(), [](std::string_view line) {
-            return !has_any(line, {" called by "});
-        });
+        const auto end = std::find_if_not(first + 1, lines.end(), is_caller);
         const bool is_deep = static_cast<std::size_t>(end - first) > frames_of_a_loop &&
-                             std::any_of(first, end, [](std::string_view line) {
-                                 return !has_any(line, {" main."});
-                             });
-        const bool has_waited_long = has_any(*first, {" for "});
+                             !std::all_of(first, end, is_of_adapter);
+        const bool has_waited_long = first->contains(" for ");
         const bool is_idle = has_any(*first, {" in select", " in chan receive", " in sleep"}) &&
                              !(is_deep && has_waited_long);
         const bool listens = has_any(*first, {" net.(*netFD).accept ", " net.(*netFD).Read "});
         for (; first != end; ++first)
-            if (!is_idle && !listens) stuck.emplace_back(*first);
+            if (!is_idle && !listens && quoted++ < most_lines)
+                stuck += cut_to(*first, widest) + "\n";
     }
     if (stuck.empty()) return {};
-    return "Waiting at each server's last call (calls.txt has all threads):\n" +
-           first_lines(stuck, most_lines);
+    return "Waiting at each server's last call (calls.txt has all threads):\n" + stuck;
 }
 
 }  // namespace

@@ -100,23 +100,19 @@ class ReportText {
         return context_.rule_id.empty() ? run_.result.findings.front().id : context_.rule_id;
     }
 
-    std::string raft_name() const { return name_for_people(run_.result.raft); }
-
     std::string title() const {
-        const std::string raft = raft_name();
+        const std::string name = markdown_escaped(capitalized(common_name(worst())));
         // Either may be at fault if it crashes.
         if (const auto& application = run_.scenario.setup.application)
-            return fmt::format("# {} with {}\n",
-                               markdown_escaped(capitalized(common_name(worst()))),
-                               markdown_escaped(*application));
+            return fmt::format("# {} with {}\n", name, markdown_escaped(*application));
+        const std::string raft = name_for_people(run_.result.raft);
         const bool is_advice = worst().gravity == raft::Gravity::advice;
-        return fmt::format("# {} {} {}\n", markdown_escaped(capitalized(common_name(worst()))),
-                           is_advice ? "on" : "in",
+        return fmt::format("# {} {} {}\n", name, is_advice ? "on" : "in",
                            markdown_escaped(raft.substr(0, raft.rfind(", "))));
     }
 
     std::string rule_of_lab() const {
-        const std::string rule = context_.is_for_student ? rule_for_student(id()) : "";
+        const std::string rule = context_.origin.is_course_lab ? rule_for_student(id()) : "";
         return rule.empty() ? "" : "\n" + rule + "\n";
     }
 
@@ -134,9 +130,8 @@ class ReportText {
             if (!is_whole_above && finding.verdict != Verdict::liveness)
                 text += "- " + markdown_escaped(capitalized(without_line_numbers(words))) + "\n";
         }
-        return text.empty()
-                   ? ""
-                   : "\n<details><summary>In detail</summary>\n\n" + text + "\n</details>\n";
+        if (text.empty()) return {};
+        return "\n<details><summary>In detail</summary>\n\n" + text + "\n</details>\n";
     }
 
     std::string cause() const {
@@ -236,7 +231,7 @@ class ReportText {
     }
 
     std::string scenario() const {
-        std::string note = context_.is_shrunk ? context_.cutoff : "It hasn't been shrunk.";
+        std::string note = context_.shrinking_note;
         if (scenario_.size() > largest_scenario) note += " Only its beginning fits here.";
         if (run_.explanation.names_line && scenario_ != context_.scenario_text)
             note += fmt::format("{}Line numbers count the comments in the folder's scenario file.",
@@ -249,7 +244,7 @@ class ReportText {
     // server, as with a stall, any server may be quoted.
     std::string own_logs() const {
         constexpr std::size_t most_servers = 2;
-        if (!is_outside_raft_log(run_) && !context_.is_for_student) return {};
+        if (!is_outside_raft_log(run_) && !context_.origin.is_course_lab) return {};
         std::vector<NodeId> servers = worst().servers;
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
             // The server that stopped the run is the one that got the last call.
@@ -286,37 +281,46 @@ class ReportText {
         return section("The logs as recorded at " + time, log_table(run_, event, focus));
     }
 
+    // Returns true if a command names files of the Raft, whose paths start where the search ran. A
+    // name such as @etcd is no path, and works in any directory.
+    bool has_paths() const {
+        const RaftSource& source = context_.origin.source;
+        return !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
+    }
+
     // Returns the instructions for repeating the failure, both from the scenario in the report and
     // from the failure's folder. If the report shows only the scenario's beginning, only the folder
     // will do.
     std::string commands() const {
         constexpr std::size_t max_bytes_of_escape = 4;  // so that the command is never cut
-        const std::string run_command =
-            fenced("sh", context_.command, context_.command.size() * max_bytes_of_escape);
-        // Without a scenario file, only the test that found the failure can repeat it.
-        if (context_.scenario_file.empty())
-            return "With the folder of this report, run the test that found it:\n\n" + run_command;
+        const std::string line =
+            context_.origin.command_for(context_.scenario_file, run_.result.seed);
+        const std::string command = fenced("sh", line, line.size() * max_bytes_of_escape);
+        if (context_.origin.needs_test)
+            return "With the folder of this report, run the test that found it:\n\n" + command;
+        if (scenario_.size() > largest_scenario) return commands_for_folder();
+        return fmt::format("Save the scenario as `{}`{}, and run:\n\n{}\n{}",
+                           context_.scenario_file, has_paths() ? " where the search ran" : "",
+                           command, commands_for_folder());
+    }
+
+    std::string commands_for_folder() const {
         // A broken rule's report may describe the run with its harm, whose files are in harm/.
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
-        // The paths of the Raft start where the search ran.
-        const bool needs_paths = context_.has_paths && !context_.raft_option.empty();
-        const std::string from_search = context_.rule_id.empty() ? "FOLDER" : "FOLDER/" + folder;
-        const std::string replay =
-            "whitewater replay " + (needs_paths ? from_search : folder) + context_.raft_option;
-        std::string replay_commands = replay + " --explain\n";
-        if (!run_.calls.empty()) replay_commands += replay + " --debug\n";
-        std::string in_folder =
-            fmt::format("{}, print every step{}:\n\n{}",
-                        needs_paths ? "Where the search ran, with this report's folder as FOLDER"
-                                    : "From this report's folder",
-                        run_.calls.empty() ? ""
-                                           : fmt::format(", or break at the call marked in `{}/{}`",
-                                                         folder, failure_files::calls),
-                        fenced("sh", replay_commands, largest_block));
-        if (scenario_.size() > largest_scenario) return in_folder;
+        std::string place = "From this report's folder";
+        std::string path = folder;
+        if (has_paths() && !context_.origin.raft_option.empty()) {
+            place = "Where the search ran, with this report's folder as FOLDER";
+            path = context_.rule_id.empty() ? "FOLDER" : "FOLDER/" + folder;
+        }
+        const std::string replay = "whitewater replay " + path + context_.origin.raft_option;
+        if (run_.calls.empty())
+            return place + ", print every step:\n\n" +
+                   fenced("sh", replay + " --explain\n", largest_block);
         return fmt::format(
-            "Save the scenario as `{}`{}, and run:\n\n{}\n{}", context_.scenario_file,
-            context_.has_paths ? " where the search ran" : "", run_command, in_folder);
+            "{}, print every step, or break at the call marked in `{}/{}`:\n\n{}", place, folder,
+            failure_files::calls,
+            fenced("sh", replay + " --explain\n" + replay + " --debug\n", largest_block));
     }
 
     std::string recording_error() const {

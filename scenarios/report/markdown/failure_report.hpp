@@ -5,18 +5,16 @@
 #include <vector>
 
 #include "scenarios/report/calls/recorded_run.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 
 namespace whitewater::scenarios {
 
 // The contents of a report besides the run.
 struct ReportContext {
-    std::string scenario_file;  // the file that `command` runs; empty: it takes the folder
+    const FailureOrigin& origin;
+    std::string scenario_file;  // the name under which a reader should save `scenario_text`
     std::string scenario_text;
-    std::string command{};      // the command line that repeats the failure
-    bool has_paths = false;     // the command names files of the Raft, so its directory matters
-    std::string raft_option{};  // as in FailureOrigin
-    bool is_shrunk = true;      // false: this is the run as it was found
-    std::string cutoff{};       // says why the shrinking is incomplete; may be empty
+    std::string shrinking_note{};  // says why the scenario isn't fully shrunk; may be empty
     // A sentence saying that no run was found in which the broken rule does damage, or "".
     std::string harm_note{};
     // The ID of the damage that a broken rule led to in this run; may be empty.
@@ -24,7 +22,6 @@ struct ReportContext {
     // If not empty, the folder is that of this broken rule, and the run is the one in its harm/.
     std::string rule_id{};
     std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"
-    bool is_for_student = false;             // the Raft is a solution of MIT's lab
     std::string upgrade{};  // says whether either version fails alone; may be empty
 };
 

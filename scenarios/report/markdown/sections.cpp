@@ -9,7 +9,6 @@
 #include <optional>
 #include <span>
 #include <tuple>
-#include <utility>
 #include <vector>
 
 #include "kv/store/trace_schema.hpp"
@@ -70,18 +69,14 @@ std::size_t word_count(std::string_view text) {
 }
 
 const explain::Sentence* sentence_of_cause(const RecordedRun& run) {
-    const explain::Sentence* best = nullptr;
-    const bool is_unexplained = has_stopped_itself(run) && !has_lead(run.explanation);
-    if (is_unexplained || run.explanation.evidence.empty()) return best;
-    for (const explain::Sentence& sentence : run.explanation.sentences) {
-        const auto mention = std::ranges::find(sentence.events, run.explanation.cause);
-        if (mention == sentence.events.end()) continue;
-        // A sentence is about its first event.
-        const bool is_about_cause = mention == sentence.events.begin();
-        if (best == nullptr || (is_about_cause && best->events.front() != run.explanation.cause))
-            best = &sentence;
-    }
-    return best;
+    const explain::Explanation& story = run.explanation;
+    if (story.evidence.empty() || (has_stopped_itself(run) && !has_lead(story))) return nullptr;
+    // A sentence is about its first event.
+    for (const explain::Sentence& sentence : story.sentences)
+        if (!sentence.events.empty() && sentence.events.front() == story.cause) return &sentence;
+    for (const explain::Sentence& sentence : story.sentences)
+        if (std::ranges::contains(sentence.events, story.cause)) return &sentence;
+    return nullptr;
 }
 
 // Returns the report's section "How it happens": the explanation's sentences as a list in Markdown,
@@ -114,16 +109,11 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
     }
     std::ranges::sort(order);
     std::size_t used = 0;
-    std::size_t left_out = 0;
     for (const auto& [rank, distance, i] : order) {
-        if (used < most_words) {
-            used += word_count(lines[i]);
-        } else {
-            // Erasing the line would shift the indexes in `order`.
-            lines[i].clear();
-            ++left_out;
-        }
+        if (used >= most_words) lines[i].clear();  // erasing it would shift the indexes in `order`
+        used += word_count(lines[i]);
     }
+    const auto left_out = std::ranges::count(lines, "");
     if (is_outside_raft_log(run) && !lines.empty())
         lines.emplace_back(
             "\nThese are the nearest events. `whitewater show` has all faults and operations.\n");

@@ -1,5 +1,4 @@
 // Finds the messages that a fault lost, held, delayed, or duplicated, and chooses one to show.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
@@ -11,6 +10,7 @@
 
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/report/result/needed_faults.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
@@ -143,6 +143,21 @@ const sim::Record* retry_of(const sim::Record& send, const sim::Trace& trace) {
     return nullptr;
 }
 
+// Returns FaultEffect::events for the message whose last event is `arrival`.
+std::vector<sim::Seq> events_of_example(const sim::Record& arrival, std::string_view verb,
+                                        const sim::Trace& trace, sim::Seq failure) {
+    std::vector<sim::Seq> events{arrival.msg};
+    if (arrival.seq <= failure && arrival.seq != arrival.msg) events.push_back(arrival.seq);
+    // A client also repeats a request whose answer is only late.
+    const bool is_of_client = is_client(arrival.node) || is_client(arrival.peer);
+    if (arrival.kind != sim::Kind::drop && (!is_of_client || verb == "duplicated")) return events;
+    const sim::Record* retry = retry_of(trace.records[arrival.msg - 1], trace);
+    if (retry != nullptr && retry->seq <= failure)
+        events.insert(events.end(), {retry->msg, retry->seq});
+    std::ranges::sort(events);
+    return events;
+}
+
 }  // namespace
 
 FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
@@ -172,19 +187,8 @@ FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
         }
     }
     if (example == nullptr) return {};
-    const std::size_t count = messages[verb].size();
-    FaultEffect effect{fmt::format("{} {} message{}", verb, count, count == 1 ? "" : "s"),
-                       {example->msg}};
-    if (example->seq <= failure && example->seq != example->msg)
-        effect.events.push_back(example->seq);
-    // A client also repeats a request whose answer is only late.
-    const bool is_of_client = is_client(example->node) || is_client(example->peer);
-    if (example->kind != sim::Kind::drop && (!is_of_client || verb == "duplicated")) return effect;
-    const sim::Record* retry = retry_of(trace.records[example->msg - 1], trace);
-    if (retry != nullptr && retry->seq <= failure)
-        effect.events.insert(effect.events.end(), {retry->msg, retry->seq});
-    std::ranges::sort(effect.events);
-    return effect;
+    return {verb + " " + counted(messages[verb].size(), "message"),
+            events_of_example(*example, verb, trace, failure)};
 }
 
 }  // namespace whitewater::scenarios

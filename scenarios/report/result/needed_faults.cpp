@@ -10,7 +10,6 @@
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
@@ -20,10 +19,6 @@ namespace {
 // The terminal names this many faults of each need, and counts the others.
 constexpr std::size_t most_faults_named = 5;
 
-bool is_step_of_kind(const sim::Record& event, kv::StepKind kind) {
-    return has_kind(event, kv::TraceKind::step) && event.label == std::to_underlying(kind);
-}
-
 std::vector<TestedFault> faults_of_scenario(const sim::Trace& trace) {
     std::vector<TestedFault> faults;
     sim::Seq last_step = 0;
@@ -32,10 +27,10 @@ std::vector<TestedFault> faults_of_scenario(const sim::Trace& trace) {
         const FaultRow& row = sim::row_of(event);
         if (row.course == FaultRow::Course::repairs || row.label == "backup") continue;
         const sim::Record& step = trace.records[event.cause - 1];
-        if (is_step_of_kind(step, kv::StepKind::chaos)) {
+        if (kv::step_kind(step) == kv::StepKind::chaos) {
             const std::string text = sim::fault_as_step(trace, event.seq);
             faults.push_back({{event.seq}, fmt::format("'{}' (at {})", text, to_text(event.time))});
-        } else if (is_step_of_kind(step, kv::StepKind::fault)) {
+        } else if (kv::step_kind(step) == kv::StepKind::fault) {
             if (std::exchange(last_step, step.seq) != step.seq)
                 faults.push_back(
                     {{}, fmt::format("'{}' (line {})", trace.text_of(step.seq), step.a)});
@@ -43,10 +38,6 @@ std::vector<TestedFault> faults_of_scenario(const sim::Trace& trace) {
         }
     }
     return faults;
-}
-
-bool has_failure(const RunResult& result, const Finding& failure) {
-    return std::ranges::contains(result.findings, failure.id, &Finding::id);
 }
 
 // Returns the line of the last step that began before the event.
@@ -70,7 +61,7 @@ void conclude_experiment(TestedFault& fault, const RunResult& without, const Fin
         without.verdict == Verdict::passed || without.verdict == Verdict::vacuous;
     const bool is_judged =
         without.verdict != Verdict::undecided && without.verdict != Verdict::interrupted;
-    if (has_failure(without, failure)) {
+    if (without.has(failure.id)) {
         fault.need = Need::not_needed;
     } else if (is_complete || (is_judged && !is_derailed && without.figures.ended > failure.at)) {
         fault.need = Need::needed;
@@ -117,7 +108,7 @@ std::vector<TestedFault> test_faults(const sim::Trace& trace,
     if (results.empty()) return faults;
     // The trace of a run that has killed its process has no fingerprint.
     const bool is_same_run = trace.fingerprint == 0 || trace.fingerprint == results[0].fingerprint;
-    if (!is_same_run || !has_failure(results[0], failure)) return {};
+    if (!is_same_run || !results[0].has(failure.id)) return {};
     for (std::size_t i = 1; i < results.size(); ++i) {
         TestedFault& fault = *order[i - 1];
         conclude_experiment(fault, results[i], failure, last_line);

@@ -81,6 +81,33 @@ std::string unlinked_verdict(const std::vector<Finding>& findings,
     return "The verdict comes from a separate violation: " + summary_opening(verdict);
 }
 
+bool is_in_parentheses(std::string_view text, std::size_t position) {
+    const std::size_t last = text.find_last_of("()", position);
+    return last != std::string_view::npos && text[last] == '(';
+}
+
+bool is_stated_by_gist(const Finding& finding, const explain::Explanation& explanation) {
+    return finding.name() == explanation.check && is_at_cause(finding.event, explanation);
+}
+
+// Returns where the servers' states begin in a finding's sentence, or npos. In "had not elected a
+// leader: n1 down; n2 follower in term 2", that is at the colon. "'elect n1' failed: n1 can't win"
+// has none. Saved findings have only their sentence, so no field can tell.
+std::size_t start_of_states(std::string_view sentence) {
+    std::size_t start = sentence.find(": n1 down");
+    for (int role = 0; role <= static_cast<int>(raft::Role::learner); ++role)
+        start = std::min(start, sentence.find(fmt::format(": n1 {} in term ",
+                                                          name_of(static_cast<raft::Role>(role)))));
+    return start;
+}
+
+// If the gist states this very finding, returns its further sentences, each after a space.
+std::string remarks_after_gist(const Finding& finding, const explain::Explanation& explanation) {
+    if (!is_stated_by_gist(finding, explanation)) return {};
+    const std::size_t stated = kv::first_sentence_of(finding.sentence).size();
+    return finding.sentence.substr(std::min(stated, finding.sentence.size()));
+}
+
 }  // namespace
 
 // Returns the one or two findings with which a report begins: the worst harm, and a client's wrong
@@ -155,32 +182,6 @@ std::string to_text(const ShortExplanation& explanation, std::size_t indent, std
     return text;
 }
 
-// Shortens the sentence of a finding.
-
-namespace {
-
-bool is_in_parentheses(std::string_view text, std::size_t position) {
-    const std::size_t last = text.find_last_of("()", position);
-    return last != std::string_view::npos && text[last] == '(';
-}
-
-bool is_stated_by_gist(const Finding& finding, const explain::Explanation& explanation) {
-    return finding.name() == explanation.check && is_at_cause(finding.event, explanation);
-}
-
-// Returns where the servers' states begin in a finding's sentence, or npos. In "had not elected a
-// leader: n1 down; n2 follower in term 2", that is at the colon. "'elect n1' failed: n1 can't win"
-// has none. Saved findings have only their sentence, so no field can tell.
-std::size_t start_of_states(std::string_view sentence) {
-    std::size_t start = sentence.find(": n1 down");
-    for (int role = 0; role <= static_cast<int>(raft::Role::learner); ++role)
-        start = std::min(start, sentence.find(fmt::format(": n1 {} in term ",
-                                                          name_of(static_cast<raft::Role>(role)))));
-    return start;
-}
-
-}  // namespace
-
 std::string cut_at_word(const std::string& text, std::size_t room) {
     if (text.size() <= room) return text;
     const std::size_t space = text.rfind(' ', room - 3);
@@ -217,12 +218,6 @@ std::string summary_headline(const Finding& finding, const explain::Explanation&
         return explanation.wrong_answer;
     if (!check || !is_stated_by_gist(finding, explanation)) return summary_opening(finding);
     return fmt::format("{}.", headline_of(*check, finding));
-}
-
-std::string remarks_after_gist(const Finding& finding, const explain::Explanation& explanation) {
-    if (!is_stated_by_gist(finding, explanation)) return {};
-    const std::size_t stated = kv::first_sentence_of(finding.sentence).size();
-    return finding.sentence.substr(std::min(stated, finding.sentence.size()));
 }
 
 }  // namespace whitewater::scenarios

@@ -63,7 +63,4 @@ std::string summary_opening(const Finding& finding);
 // check's headline, to avoid the repeat.
 std::string summary_headline(const Finding& finding, const explain::Explanation& explanation);
 
-// If the gist states this very finding, returns its further sentences, each after a space.
-std::string remarks_after_gist(const Finding& finding, const explain::Explanation& explanation);
-
 }  // namespace whitewater::scenarios

@@ -75,6 +75,16 @@ std::string raft_words(const RaftSource& source) {
     return words + upgrade_words(source);
 }
 
+std::string FailureOrigin::command_for(const std::string& file, std::uint64_t seed) const {
+    if (needs_test) return test_command;
+    std::string command =
+        fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed, option_words(options));
+    if (source.is_empty()) return command + raft_option;
+    command += " " + raft_words(source);
+    for (const std::string& flag : raft_flags) command += " " + flag;
+    return command;
+}
+
 std::string with_found_with(std::string_view scenario, std::string_view raft) {
     std::string text =
         raft.empty() ? "" : fmt::format("{}{}\n", found_with_prefix, printable(raft));

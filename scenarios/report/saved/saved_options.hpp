@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/invariants/safety/names.hpp"
+#include "scenarios/language/setup.hpp"
 
 namespace whitewater::scenarios {
 
@@ -53,6 +54,27 @@ struct RaftSource {
 std::string raft_words(const RaftSource& source);
 // Returns " --upgrade-from v3.5.0", or an empty string if there is only one version.
 std::string upgrade_words(const RaftSource& source);
+
+// How the failure was found: the options, the Raft, and the test program. The folder saves this, so
+// that the failure can be repeated.
+struct FailureOrigin {
+    SavedOptions options;  // without the settings that the scenario has
+    std::string raft{};    // the Raft's title and hash; empty for our own Raft
+    RaftSource source{};   // relative to the working directory
+    std::vector<std::string> raft_flags{};
+    // The command of a test program that repeats the failure; empty for the command line.
+    std::string test_command{};
+    bool needs_test = false;     // only the test program can repeat the failure
+    OptionValues defaults{};     // the default values of the adapter's options
+    bool is_course_lab = false;  // the Raft is a student's solution of MIT's lab
+    // The IDs in `options.known` that no user has declared. They are other failures of the run,
+    // which would hide this one.
+    std::set<std::string> behind{};
+    std::string raft_option{};  // what a command needs to select the Raft, after a space
+
+    // Returns the command line that repeats the failure with this scenario file.
+    std::string command_for(const std::string& file, std::uint64_t seed) const;
+};
 
 // Returns the scenario's text with "# found with: RAFT" as its first line, replacing an older such
 // line. An empty `raft` means our own, which gets no comment.

@@ -1,46 +1,32 @@
 // Words, writes, and reads the verdict on a failure with two versions.
 #include "scenarios/report/saved/upgrade_verdict.hpp"
 
-#include <fmt/format.h>
-
 #include <array>
 #include <utility>
-
-#include "scenarios/report/saved/files.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-struct OwnerRow {
-    UpgradeVerdict::Owner owner;
-    const char* name;
-    const char* sentence;
+// Both lists have the order of UpgradeVerdict::Owner.
+constexpr std::array owner_names{"undecided", "upgrade", "old_version", "new_version",
+                                 "both_versions"};
+constexpr std::array owner_sentences{
+    "Too few runs reproduce it to tell whether it needs both versions.",
+    "This is a failure of the upgrade: neither version shows it alone.",
+    "It needs no upgrade, because the old version also fails on its own.",
+    "It needs no upgrade, because the new version also fails on its own.",
+    "It needs no upgrade.",
 };
-
-constexpr auto owner_rows = [] {
-    using enum UpgradeVerdict::Owner;
-    return std::to_array<OwnerRow>({
-        {undecided, "undecided",
-         "Too few runs reproduce it to tell whether it needs both versions."},
-        {upgrade, "upgrade", "This is a failure of the upgrade: neither version shows it alone."},
-        {old_version, "old_version",
-         "It needs no upgrade, because the old version also fails on its own."},
-        {new_version, "new_version",
-         "It needs no upgrade, because the new version also fails on its own."},
-        {both_versions, "both_versions", "It needs no upgrade."},
-    });
-}();
 
 }  // namespace
 
 const char* name_of(UpgradeVerdict::Owner owner) {
-    return owner_rows[std::to_underlying(owner)].name;
+    return owner_names.at(std::to_underlying(owner));
 }
 
 std::string to_text(const UpgradeVerdict& verdict) {
-    const OwnerRow& row = owner_rows[std::to_underlying(verdict.owner)];
-    return fmt::format("{} {}", row.sentence, verdict.evidence);
+    return owner_sentences.at(std::to_underlying(verdict.owner)) + (" " + verdict.evidence);
 }
 
 std::string to_json(const UpgradeVerdict& verdict) {
@@ -53,9 +39,10 @@ std::optional<UpgradeVerdict> upgrade_verdict_in(const FailureFolder& folder) {
     if (!folder.has(failure_files::upgrade)) return std::nullopt;
     std::optional<UpgradeVerdict> verdict;
     read_json(folder.text_of(failure_files::upgrade), {}, [&verdict](const Json& json) {
-        for (const OwnerRow& row : owner_rows)
-            if (json.at("belongs_to") == row.name)
-                verdict = {row.owner, json.at("evidence").get<std::string>()};
+        for (std::size_t i = 0; i < owner_names.size(); ++i)
+            if (json.at("belongs_to") == owner_names[i])
+                verdict = {static_cast<UpgradeVerdict::Owner>(i),
+                           json.at("evidence").get<std::string>()};
     });
     return verdict;
 }
