@@ -9,7 +9,6 @@
 #include "scenarios/testing/start.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
 

@@ -64,7 +64,6 @@
 #include <ranges>
 #include <utility>
 
-#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/triage/failure_classifier.hpp"
 
 namespace whitewater::scenarios {
@@ -184,7 +183,7 @@ void FailureClassifier::decide_rest() {
 // bug may begin with the same finding as an old one, but then go on to lose a write. Comparing only
 // first findings would call it old.
 std::vector<std::pair<Suspect, SuspectedFailure*>> FailureClassifier::frequent_consequences() {
-    constexpr std::size_t min_failures = 3;
+    constexpr std::ptrdiff_t min_failures = 3;
     using ByLength = std::multimap<std::uint64_t, SuspectedFailure*>;
     std::map<std::string, ByLength> origins_by_id;
     for (auto& [key, origin] : compared_) {
@@ -193,11 +192,10 @@ std::vector<std::pair<Suspect, SuspectedFailure*>> FailureClassifier::frequent_c
             origins_by_id[id].emplace(origin.suspect.events, &origin);
     }
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences;
-    for (auto& [id, origins] : origins_by_id) {
-        if (origins.size() < min_failures) continue;
-        // Keep only the shortest runs, which are the cheapest to repeat.
-        origins.erase(std::next(origins.begin(), min_failures), origins.end());
-        for (const auto& [events, origin] : origins) {
+    for (const auto& [id, origins] : origins_by_id) {
+        if (std::ssize(origins) < min_failures) continue;
+        // The shortest runs are the cheapest to repeat.
+        for (const auto& [events, origin] : std::views::take(origins, min_failures)) {
             Suspect consequence = suspect_of(origin->failure);
             consequence.id = id;
             consequence.event = 0;  // unknown: the copied event is that of the first finding

@@ -2,6 +2,7 @@
 #include "scenarios/triage/change_effects.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "scenarios/triage/comparison.hpp"
@@ -29,10 +30,8 @@ std::vector<RunOfChange> passed_runs_to_repeat(std::vector<RunOfChange> runs,
     std::vector<RunOfChange> rest;
     for (const RunOfChange& passed : runs) {
         const bool is_short = passed.events <= events_of_short_run;
-        if (is_short && scenarios.insert(passed.run.scenario).second)
-            ordered.push_back(passed);
-        else
-            rest.push_back(passed);
+        const bool goes_first = is_short && scenarios.insert(passed.run.scenario).second;
+        (goes_first ? ordered : rest).push_back(passed);
     }
     ordered.append_range(rest);
     return ordered;
@@ -88,10 +87,9 @@ void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
             trials.push_back({runs[i].run, {}, event_limit_for_rerun(runs[i].events)});
         std::vector<RunResult> results = base_.run(trials);
         if (results.size() < trials.size()) break;  // interrupted by Ctrl-C
-        for (std::size_t i = 0; i < results.size(); ++i) {
-            RunResult& result = results[i];
+        for (auto&& [trial, result] : std::views::zip(trials, results)) {
             // A change that only saves events hasn't fixed anything.
-            const bool is_complete = repeater.complete(base_, trials[i], result);
+            const bool is_complete = repeater.complete(base_, trial, result);
             const RunOfChange& original = runs[passed_.repeated++];
             spent_ += result.figures.records;
             if (result.fingerprint == original.fingerprint) continue;

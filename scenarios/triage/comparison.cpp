@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <ranges>
 
 #include "scenarios/triage/same_failure.hpp"
 
@@ -232,26 +233,25 @@ bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
         return false;
     // The change has no result for SeedChoice::close, so its results need their own iterator.
     auto change = change_results.begin();
-    for (std::size_t i = 0; i < trials.size(); ++i) {
-        Inquiry& inquiry = *round[i].first;
-        Suspect& suspect = *inquiry.suspect;
-        RunResult& base_run = base_results[i];
+    for (auto&& [pair, base_run] : std::views::zip(round, base_results)) {
+        const auto& [inquiry, trial] = pair;
+        Suspect& suspect = *inquiry->suspect;
         std::uint64_t cost = 0;
-        if (trials[i].seeding == SeedChoice::close) {
+        if (trial.seeding == SeedChoice::close) {
             board.add_close_run(suspect, base_run);
         } else {
             RunResult& change_run = *change++;
             const Finding original = finding_of_suspect(suspect);
-            repeat_if_inconclusive(change_, trials[i], original, change_run);
+            repeat_if_inconclusive(change_, trial, original, change_run);
             const Finding* const again = match_in(change_run, suspect.id);
-            repeat_if_inconclusive(base_, trials[i], again ? *again : original, base_run);
-            board.add(suspect, trials[i].seeding, change_run, base_run);
-            cost += inquiry.cost_of(change_run);
+            repeat_if_inconclusive(base_, trial, again ? *again : original, base_run);
+            board.add(suspect, trial.seeding, change_run, base_run);
+            cost += inquiry->cost_of(change_run);
         }
-        cost += inquiry.cost_of(base_run);
+        cost += inquiry->cost_of(base_run);
         // add_pair() has already charged the expected cost.
-        inquiry.spent = inquiry.spent + cost - inquiry.cost;
-        spent_ = spent_ + cost - inquiry.cost;
+        inquiry->spent = inquiry->spent + cost - inquiry->cost;
+        spent_ = spent_ + cost - inquiry->cost;
     }
     return true;
 }

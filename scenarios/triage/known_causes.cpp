@@ -35,8 +35,7 @@ void KnownCauses::add_cause(const KeptFailure& kept, const FailureCause& cause) 
     const auto is_wider = [&cause](const StillFailing& other) {
         return other.cause.needs.size() < cause.needs.size();
     };
-    const auto wider = std::ranges::find_if(still_failing_, is_wider);
-    still_failing_.insert(wider, {&kept, cause});
+    still_failing_.insert(std::ranges::find_if(still_failing_, is_wider), {&kept, cause});
 }
 
 void KnownCauses::count_random_run(const std::vector<FailedRun>& failures) {

@@ -32,10 +32,6 @@ std::string group_id_of(const std::string& id) {
     return is_stall(id) ? "recovery" : id;
 }
 
-bool has_reached_event_limit(const RunResult& run) {
-    return std::ranges::contains(run.findings, too_many_events, &Finding::id);
-}
-
 bool is_stall(const std::string& id) {
     const FindingKind kind = finding_kind(id);
     return kind.is(Family::recovery) || kind.is(Family::event_limit);

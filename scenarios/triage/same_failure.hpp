@@ -16,8 +16,6 @@ namespace whitewater::scenarios {
 
 inline constexpr const char* too_many_events = "events.too_many";
 
-bool has_reached_event_limit(const RunResult& run);
-
 // Returns true if the ID means that the cluster made no progress: `too_many_events`, or any ID of
 // the check `recovery`.
 bool is_stall(const std::string& id);

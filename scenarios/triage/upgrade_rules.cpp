@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -18,7 +19,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-constexpr std::size_t sampled_runs_of_a_kind = 4;
+constexpr std::ptrdiff_t sampled_runs_of_a_kind = 4;
 constexpr std::ptrdiff_t compared_runs_of_a_known_kind = 16;
 
 // Runs each trial of one failure only once. Both comparisons ask the mixed cluster for the same
@@ -33,8 +34,8 @@ class SharedTrials final : public RaftVersion {
         std::erase_if(new_trials, [&](const Trial& trial) { return done_.contains(key(trial)); });
         std::vector<RunResult> new_results = version_.run(new_trials);
         if (new_results.size() < new_trials.size()) return {};  // after Ctrl-C
-        for (std::size_t i = 0; i < new_trials.size(); ++i)
-            done_.emplace(key(new_trials[i]), std::move(new_results[i]));
+        for (auto&& [trial, result] : std::views::zip(new_trials, new_results))
+            done_.emplace(key(trial), std::move(result));
 
         std::vector<RunResult> results;
         results.reserve(trials.size());
@@ -116,14 +117,11 @@ void FailureClassifier::sample_upgrades(const RunList& runs) {
             by_symptom[failed->pattern.symptom].emplace(failed->pattern.events, failed);
     for (const auto& [key, verdict] : upgrade_verdicts_)
         if (verdict.blames_upgrade()) by_symptom.erase(key.second);
-    for (const auto& [symptom, alike] : by_symptom) {
-        std::size_t compared = 0;
-        for (const auto& [events, failed] : alike) {
+    for (const auto& [symptom, alike] : by_symptom)
+        for (const auto& [events, failed] : std::views::take(alike, sampled_runs_of_a_kind)) {
             const std::optional<UpgradeVerdict> verdict = classify_upgrade(*failed);
-            if (!verdict || verdict->blames_upgrade() || ++compared == sampled_runs_of_a_kind)
-                break;
+            if (!verdict || verdict->blames_upgrade()) break;
         }
-    }
 }
 
 // Returns true if a failure with the symptom of a known bug belongs to the upgrade. Known bugs can

@@ -78,14 +78,13 @@ class TrialRepeater {
     // Replaces `result`, which is that of `trial`. Returns false if it is still cut short by the
     // trial's limit, because the budget is spent, or after Ctrl-C.
     bool complete(RaftVersion& version, Trial trial, RunResult& result) {
-        if (!has_reached_event_limit(result) || result.figures.records < trial.most_events)
-            return true;
+        if (!result.has(too_many_events) || result.figures.records < trial.most_events) return true;
         if (wasted_ >= budget_) return false;
         trial.most_events = no_tighter_limit;
         std::vector<RunResult> repeated = version.run({trial});
         if (repeated.empty()) return false;
         result = std::move(repeated.front());
-        if (has_reached_event_limit(result)) wasted_ += result.figures.records;
+        if (result.has(too_many_events)) wasted_ += result.figures.records;
         return true;
     }
 

@@ -10,6 +10,9 @@
 //   8. Our limits are no evidence. A run that we cut short is undecided.
 #include "scenarios/verdict/excuses.hpp"
 
+#include "scenarios/verdict/findings/kind.hpp"
+#include "sim/base/text.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -315,20 +318,10 @@ std::span<const ExcuseRow> excuses() {
     return excuse_table;
 }
 
-std::vector<std::string_view> ExcuseRow::patterns() const {
-    std::vector<std::string_view> words;
-    for (std::size_t start = 0; start < ids.size(); start += words.back().size() + 1)
-        words.push_back(ids.substr(start, ids.find(' ', start) - start));
-    return words;
-}
-
 bool is_listed_excuse(std::string_view id) {
-    for (const ExcuseRow& excuse : excuses())
-        for (const std::string_view pattern : excuse.patterns()) {
-            const std::string_view stem = pattern.substr(0, pattern.find('*'));
-            if (pattern.ends_with('*') ? id.starts_with(stem) : id == pattern) return true;
-        }
-    return false;
+    return std::ranges::any_of(excuse_table, [id](const ExcuseRow& row) {
+        return has_id_like(parts_between(row.ids), id);
+    });
 }
 
 }  // namespace whitewater::scenarios

@@ -4,9 +4,7 @@
 
 #include <cstdint>
 #include <span>
-#include <string>
 #include <string_view>
-#include <vector>
 
 namespace whitewater::scenarios {
 
@@ -23,8 +21,6 @@ struct ExcuseRow {
     std::string_view remedy{};
     std::string_view test_of_broken_raft;   // shows that the excuse doesn't cover that
     std::string_view test_of_correct_raft;  // shows that it is needed
-
-    std::vector<std::string_view> patterns() const;  // splits `ids`
 };
 
 std::span<const ExcuseRow> excuses();

@@ -14,8 +14,10 @@ namespace whitewater::scenarios {
 
 namespace {
 
+using IdOfKind = std::pair<ExemptionKind, std::string_view>;
+
 // A final dot stands for any subject.
-constexpr std::pair<ExemptionKind, std::string_view> ids_of_kinds[] = {
+constexpr IdOfKind ids_of_kinds[] = {
     {ExemptionKind::known, "known."},
     {ExemptionKind::known_cause, "kept.known_cause"},
     {ExemptionKind::known_bug, "kept.known_bug"},
@@ -33,9 +35,7 @@ constexpr std::pair<ExemptionKind, std::string_view> ids_of_kinds[] = {
 };
 
 std::string_view stem_of(ExemptionKind kind) {
-    for (const auto& [row_kind, stem] : ids_of_kinds)
-        if (row_kind == kind) return stem;
-    std::unreachable();
+    return std::ranges::find(ids_of_kinds, kind, &IdOfKind::first)->second;
 }
 
 // Returns "" if the ID is of another kind.

@@ -19,38 +19,26 @@ bool was_ended_by_known(const RunResult& result) {
 // An early warning counts only if the line names it.
 MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const MustViolate& must = *scenario.setup.must;
-    // Judges a run whose first violation is another one than the expected.
-    const auto judge_other = [&allowed = must.alternatives](std::string_view name) {
-        const bool is_allowed = std::ranges::contains(allowed, name);
-        return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
-    };
-    std::vector<Finding> findings;
-    for (const Finding& finding : result.findings) {
-        if (!finding.kind.is_early_warning())
-            findings.push_back(finding);
-        else if (finding.name() == must.property)
+    for (const Finding& finding : result.findings)
+        if (finding.kind.is_early_warning() && finding.name() == must.property)
             return MustResult::expected;
-    }
-    // The line names a verdict or an ID, which only the first finding can meet. An alternative may
-    // be the name of that finding, or its verdict.
-    if (!raft::check_named(must.property)) {
-        if (findings.empty()) return MustResult::inconclusive;
-        const Finding& first = findings.front();
-        if (first.id == must.property || name_of(first.verdict) == must.property)
-            return MustResult::expected;
-        if (judge_other(first.name()) == MustResult::inconclusive) return MustResult::inconclusive;
-        return judge_other(name_of(first.verdict));
-    }
-    const bool wants_property = is_property(*raft::check_named(must.property));
     // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
-    for (const Finding& finding : findings) {
+    const std::optional<raft::Check> wanted = raft::check_named(must.property);
+    const auto first = std::ranges::find_if(result.findings, [&](const Finding& finding) {
         const std::optional<raft::Check> check = finding.kind.check;
-        if (!check.has_value()) return judge_other(name_of(finding.verdict));
-        if (is_property(*check) != wants_property) continue;
-        if (finding.name() == must.property) return MustResult::expected;
-        return judge_other(finding.name());
-    }
-    return MustResult::inconclusive;
+        return !finding.kind.is_early_warning() &&
+               (!wanted || !check || is_property(*check) == is_property(*wanted));
+    });
+    if (first == result.findings.end()) return MustResult::inconclusive;
+
+    const std::string verdict = name_of(first->verdict);
+    // A line that names a check knows any other failure only by its verdict.
+    const std::string name = wanted && !first->kind.check ? verdict : first->name();
+    if (wanted ? name == must.property : first->id == must.property || verdict == must.property)
+        return MustResult::expected;
+    const bool is_allowed = std::ranges::contains(must.alternatives, name) ||
+                            (!wanted && std::ranges::contains(must.alternatives, verdict));
+    return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
 }
 
 bool was_interrupted(const RunResult& result) {

@@ -80,6 +80,10 @@ struct RunResult {
     // If something didn't happen in time: where the threads of another Raft wait. See stacks_of().
     std::string stacks{};
 
+    // Returns true if a finding with this ID fails the run.
+    bool has(std::string_view id) const {
+        return std::ranges::contains(findings, id, &Finding::id);
+    }
     std::vector<Finding> advice() const;
     // Returns a view of the known findings and their consequences.
     auto excused() const { return std::views::filter(set_aside, &RuledFinding::is_excused); }

@@ -112,10 +112,9 @@ std::optional<Finding> judge_share_of_passes(const Tally& search) {
 
 RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) {
     RunResult search;
-    std::vector<Finding> findings = reasons_for_vacuity(tally);
-    if (findings.empty()) return search;
-    search.verdict = findings.front().verdict;
-    search.findings = std::move(findings);
+    search.findings = reasons_for_vacuity(tally);
+    if (search.findings.empty()) return search;
+    search.verdict = search.findings.front().verdict;
     if (!search.findings.front().kind.is(Family::campaign)) ignore_known(search, known);
     return search;
 }

@@ -49,10 +49,6 @@ void add_figures(const RunResult& result, Tally& tally) {
     }
 }
 
-std::string run_count(std::uint64_t runs) {
-    return fmt::format("{} run{}", runs, runs == 1 ? "" : "s");
-}
-
 // Returns the indented lines that say which findings a known one led to, and how many runs it
 // ended.
 std::string consequence_lines(const std::map<std::string, Group<Exemption>>& groups,
@@ -63,12 +59,12 @@ std::string consequence_lines(const std::map<std::string, Group<Exemption>>& gro
     std::optional<RunId> first;
     for (const Group<Exemption>& group : std::views::values(groups)) {
         if (group.example.is(ExemptionKind::rest_of_run)) {
-            text += printable(fmt::format("  it ended {}, first with {}", run_count(group.runs),
-                                          name_of(group.first))) +
+            text += printable(fmt::format("  it ended {}, first with {}",
+                                          counted(group.runs, "run"), name_of(group.first))) +
                     "\n";
             continue;
         }
-        findings.push_back(fmt::format("{} in {}", group.example.what, run_count(group.runs)));
+        findings.push_back(fmt::format("{} in {}", group.example.what, counted(group.runs, "run")));
         first = std::min(first.value_or(group.first), group.first);
     }
     if (!first) return text;
@@ -93,9 +89,9 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     merge_warnings(result.warnings, warnings);
     // A group counts runs, so an exemption that a run has twice joins it once. `under` names the
     // known finding of which an exemption is a consequence.
-    std::set<std::string> counted;
+    std::set<std::string> joined;
     for (const Exemption& exemption : result.exemptions) {
-        if (!counted.insert(exemption.id + exemption.under).second) continue;
+        if (!joined.insert(exemption.id + exemption.under).second) continue;
         auto& groups = exemption.under.empty() ? exemptions : consequences[exemption.under];
         join(groups[exemption.id], exemption, run);
     }

@@ -17,13 +17,6 @@ std::string evidence_of_fix(Rate before, Rate now) {
                        before.total, now.total);
 }
 
-bool has_id_like(const std::set<std::string>& patterns, const std::string& id) {
-    return std::ranges::any_of(patterns, [&id](std::string_view pattern) {
-        return pattern.ends_with('*') ? id.starts_with(pattern.substr(0, pattern.size() - 1))
-                                      : id == pattern;
-    });
-}
-
 bool lists_id(const FailureCause& cause, const std::string& id) {
     return has_id_like(cause.symptoms, id) || has_id_like(cause.later, id);
 }
@@ -41,13 +34,10 @@ Ingredients alternatives_in(std::string_view need) {
 }
 
 Ingredients lacking(const FailurePattern& run, const FailureCause& cause) {
-    const auto is_in_run = [&run](const std::string& name) {
-        return run.ingredients.contains(name);
-    };
+    const auto is_in_run = [&](const std::string& name) { return run.ingredients.contains(name); };
     Ingredients missing = cause.needs;
     std::erase_if(missing, [&](const std::string& need) {
-        const Ingredients alternatives = alternatives_in(need);
-        return is_in_run(need) || std::ranges::any_of(alternatives, is_in_run);
+        return is_in_run(need) || std::ranges::any_of(alternatives_in(need), is_in_run);
     });
     return missing;
 }
@@ -73,8 +63,8 @@ Ingredients needed_among(Ingredients shared, const std::optional<Ingredients>& s
     });
     // With more options, the shrinker has probably run out of time before removing them.
     constexpr std::ptrdiff_t most_needed_options = 3;
-    if (count_of_kind(shared, IngredientKind::option) <= most_needed_options) return shared;
-    return without_kind(shared, IngredientKind::option);
+    const auto options = std::ranges::count(shared, IngredientKind::option, kind_of_ingredient);
+    return options <= most_needed_options ? shared : without_kind(shared, IngredientKind::option);
 }
 
 FailureCause without_circumstances(FailureCause cause) {

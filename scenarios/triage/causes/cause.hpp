@@ -54,8 +54,6 @@ struct FailureCause {
     friend bool operator==(const FailureCause&, const FailureCause&) = default;
 };
 
-// Returns true if one of the patterns is the ID, or ends with '*' after a prefix of it.
-bool has_id_like(const std::set<std::string>& patterns, const std::string& id);
 // Returns true if the cause has the ID among its symptoms or its later failures.
 bool lists_id(const FailureCause& cause, const std::string& id);
 // Returns "restart" and "disk_error" for "restart or disk_error".

@@ -131,20 +131,16 @@ std::vector<RunList> later_failures_of(const std::vector<RunList>& groups) {
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
     std::map<std::string, RunList> by_symptom;
     for (const FailedRun* run : runs) by_symptom[beginning_of_pattern(run->pattern)].push_back(run);
-    std::map<std::string, std::vector<CauseGroup>> groups_of;
-    for (const FailedRun* run : runs) {
-        const auto& [symptom, alike] = *by_symptom.find(beginning_of_pattern(run->pattern));
-        if (run == alike.front()) groups_of[symptom] = split(alike, shrink);
-    }
-    std::multimap<std::uint64_t, std::string, std::greater<>> by_size;
-    for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), symptom);
-
     std::vector<CauseGroup> groups;
-    for (const auto& [size, symptom] : by_size)
-        for (CauseGroup& group : groups_of.at(symptom)) {
-            describe(group);
-            groups.push_back(std::move(group));
-        }
+    for (const FailedRun* run : runs) {
+        const RunList& alike = by_symptom.at(beginning_of_pattern(run->pattern));
+        if (run == alike.front()) groups.append_range(split(alike, shrink));
+    }
+    for (CauseGroup& group : groups) describe(group);
+    std::ranges::stable_sort(groups, {}, [&](const CauseGroup& group) {
+        const std::string symptom = beginning_of_pattern(group.example->pattern);
+        return std::pair(-static_cast<std::int64_t>(count_of(by_symptom.at(symptom))), symptom);
+    });
     return groups;
 }
 

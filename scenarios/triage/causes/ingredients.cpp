@@ -143,14 +143,10 @@ Ingredients without_kind(Ingredients ingredients, IngredientKind kind) {
     return ingredients;
 }
 
-std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
-    return std::ranges::count(ingredients, kind, kind_of_ingredient);
-}
-
 std::string ingredient_words(std::string_view name) {
-    if (name.contains(" or ")) return fmt::format("'{}'", name);
+    if (name.contains(" or ") || name.starts_with(operation_prefix))
+        return fmt::format("'{}'", name);
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
-    if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
     const char* opening = name.starts_with(exit_prefix) ? "an exit through " : "";
     return fmt::format("{}'{}'", opening, name.substr(name.find(' ') + 1));
 }
@@ -275,10 +271,8 @@ class IngredientReader {
         if (kind == kv::RequestKind::downgrade) note("downgrade");
         if (kind == kv::RequestKind::restart) note("other_settings");
         if (kind == kv::RequestKind::force_cluster) note("forced_cluster");
-        if (kind == kv::RequestKind::transfer)
-            note("transfer");
-        else if (kind < kv::RequestKind::snapshot)
-            note("members");
+        if (kind == kv::RequestKind::transfer) note("transfer");
+        if (kind != kv::RequestKind::transfer && kind < kv::RequestKind::snapshot) note("members");
     }
 
     void read_members(const sim::Record& change) {

@@ -43,7 +43,6 @@ IngredientKind kind_of_ingredient(std::string_view name);
 // Returns the names of the features and circumstances. Other kinds of ingredients have a prefix.
 std::vector<std::string_view> plain_ingredient_names();
 Ingredients without_kind(Ingredients ingredients, IngredientKind kind);
-std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind);
 
 // Returns a phrase for an ingredient, such as "a crash during a save" for "crash_during_save".
 std::string ingredient_words(std::string_view name);

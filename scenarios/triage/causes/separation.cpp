@@ -5,15 +5,10 @@
 
 #include "raft/invariants/safety/findings.hpp"
 #include "raft/invariants/safety/known.hpp"
-#include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
-
-bool has_id(const RunResult& result, const std::string& id) {
-    return std::ranges::contains(result.findings, id, &Finding::id);
-}
 
 // Returns true if repeating the run could reveal more. `rest` is its result with one more finding
 // ignored as known. If no finding is left, only SeparationScope::whole_run looks further. If the
@@ -73,7 +68,7 @@ const Finding& worst_of(const FailurePattern& pattern, const RunResult& before,
                         const RunResult& after) {
     return *std::ranges::find_if(before.findings, [&](const Finding& finding) {
         return finding.id == pattern.symptom ||
-               (pattern.later.contains(finding.id) && !has_id(after, finding.id));
+               (pattern.later.contains(finding.id) && !after.has(finding.id));
     });
 }
 
@@ -89,6 +84,25 @@ void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
                  .pattern = {finding.id, {}, run.ingredients, run.result.figures.records}});
 }
 
+// Returns true if `rest`, which is the original run with its failures so far ignored, has another.
+bool has_further_failure(const RunResult& rest, const RunResult& original, SeparationScope scope) {
+    if (rest.findings.empty() || is_inconclusive(rest) || was_interrupted(rest)) return false;
+    const auto is_in_original = [&](const Finding& finding) { return original.has(finding.id); };
+    return scope == SeparationScope::whole_run ||
+           std::ranges::any_of(rest.findings, is_in_original);
+}
+
+// Removes from `behind` the IDs that a user need not, or must not, pass to --known.
+void drop_needless_ids(FailedRun& failure, const RunResult& original) {
+    // The run's worst finding sets the verdict without any --known, so nothing hides it.
+    if (failure.finding.id == original.findings.front().id) failure.behind.clear();
+    // Nor may an ID hide the failure itself. n2 serves an unconfirmed read, and much later a stale
+    // one, which sets the verdict. So the first failure is behind read_covers_writes.stale_index.
+    // But as a value of --known, that also covers the unconfirmed read, whose check was split off.
+    for (const std::string& id : raft::excuses_for(failure.pattern.symptom, "", failure.behind))
+        failure.behind.erase(id);
+}
+
 }  // namespace
 
 // Divides a run's findings into separate failures, so that one bug doesn't hide another. Each pass
@@ -100,20 +114,13 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
     std::set<std::string> known;
     std::set<std::size_t> outranked;  // indexes of failures that a later, worse one hides
     std::uint64_t event_limit = UINT64_MAX;
-    for (ObservedRun current = run;
-         !current.result.findings.empty() && !is_inconclusive(current.result);) {
-        const std::string symptom = symptom_in(current.result);
+    for (ObservedRun current = run; has_further_failure(current.result, run.result, scope);) {
         // If the run tests nothing once its failures are ignored, that is no further failure.
         if (!known.empty() && current.result.verdict == Verdict::vacuous) break;
-        const auto is_in_original = [&run](const Finding& finding) {
-            return has_id(run.result, finding.id);
-        };
-        if (scope == SeparationScope::as_run &&
-            std::ranges::none_of(current.result.findings, is_in_original))
-            break;
+        const std::string symptom = symptom_in(current.result);
         const std::set<std::string> known_before = known;
         // A finding that remains although its ID is known would come back in every pass.
-        if (was_interrupted(current.result) || !known.insert(symptom).second) break;
+        if (!known.insert(symptom).second) break;
 
         event_limit = std::min(event_limit, events_to_repeat(current.result, scope));
         // This ignores only that one finding. It takes a repetition to identify its consequences.
@@ -144,15 +151,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
         std::erase_if(failures, [](const auto& failure) {
             return failure.finding.verdict == Verdict::vacuous;
         });
-    // The run's worst finding sets the verdict without any --known, so nothing hides it.
-    for (FailedRun& failure : failures)
-        if (failure.finding.id == run.result.findings.front().id) failure.behind.clear();
-    // Nor may an ID hide the failure itself. n2 serves an unconfirmed read, and much later a stale
-    // one, which sets the verdict. So the first failure is behind read_covers_writes.stale_index.
-    // But as a value of --known, that also covers the unconfirmed read, whose check was split off.
-    for (FailedRun& failure : failures)
-        for (const std::string& id : raft::excuses_for(failure.pattern.symptom, "", failure.behind))
-            failure.behind.erase(id);
+    for (FailedRun& failure : failures) drop_needless_ids(failure, run.result);
     return failures;
 }
 

@@ -8,12 +8,9 @@
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/run/missing_features.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/run/setup/overrides.hpp"
-#include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
-#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -204,7 +201,6 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
     for (const KeptFailure& failure : kept)
         for (const KeptExample& example : failure.examples) {
             // Such an example runs with its own old version, and is checked once that is open.
-
             if (!example.source.upgrade_from.empty() && !raft.has_old_version()) continue;
             for (const Scenario& form : example.forms)
                 if (auto errors = mistakes_of(form); !errors.empty()) return errors;

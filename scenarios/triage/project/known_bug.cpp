@@ -113,13 +113,11 @@ class BugParser {
             for (const std::string& name : alternatives_in(need)) {
                 const bool has_prefix = kind_of_ingredient(name) != IngredientKind::circumstance;
                 if (has_prefix || std::ranges::contains(names, name)) continue;
-                const std::string guess = did_you_mean(name, names);
-                refuse(field,
-                       fmt::format("a bug can't need '{}'{}", name,
-                                   guess.empty()
-                                       ? fmt::format("; write 'option NAME VALUE', or one of {}",
-                                                     fmt::join(names, ", "))
-                                       : guess));
+                std::string hint = did_you_mean(name, names);
+                if (hint.empty())
+                    hint = fmt::format("; write 'option NAME VALUE', or one of {}",
+                                       fmt::join(names, ", "));
+                refuse(field, fmt::format("a bug can't need '{}'{}", name, hint));
             }
             needs.insert(need);
         }

@@ -69,10 +69,10 @@ class Retrier {
         std::set<std::string> ids;
         for (const Finding& finding : result.findings)
             if (is_relevant(finding)) ids.insert(finding.id);
-        if (ids.empty() && !was_ended_by_known(result) && !excuses_kept_failure(result))
-            outcome_.has_passed = true;
-        if (!is_cut_short(result) && (ids.empty() || breaks_only_rules(result)))
-            outcome_.is_conclusive = true;
+        const bool is_excused = excuses_kept_failure(result);
+        const bool is_cut_short = was_ended_by_known(result) && !is_excused;  // by another failure
+        outcome_.has_passed |= ids.empty() && !is_cut_short && !is_excused;
+        outcome_.is_conclusive |= !is_cut_short && (ids.empty() || breaks_only_rules(result));
         const bool may_be_kept_failure = std::ranges::any_of(
             result.findings, [this](const auto& finding) { return resembles(finding); });
         const bool has_new_ids = !ids.empty() && failed_id_sets_.insert(ids).second;
@@ -131,11 +131,6 @@ class Retrier {
         return std::ranges::any_of(result.excused(), [this](const auto& excused) {
             return is_kept_failure(excused.finding);
         });
-    }
-
-    // Returns true if another known finding has ended the run.
-    bool is_cut_short(const RunResult& result) const {
-        return was_ended_by_known(result) && !excuses_kept_failure(result);
     }
 
     // A broken rule doesn't end a run.

@@ -125,11 +125,9 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
         crash = crash_in_file(crash.reason, rest);
     else if (end_of_quote != lines.end())
         crash = crash_in_file(crash.reason, end_of_quote->substr(end_of_quote->rfind("', ") + 3));
-    const std::size_t lines_through_message = is_quoted ? 1 : 2;
-    crash.length = std::max<std::size_t>(
-        lines_through_message,
-        lines_through(lines,
-                      {"RUST_BACKTRACE", "stack backtrace:", "cannot unwind", ". aborting."}));
+    crash.length = lines_through(
+        lines, {"RUST_BACKTRACE", "stack backtrace:", "cannot unwind", ". aborting."});
+    if (!is_quoted && crash.length == 1) crash.length = 2;  // the message has a line of its own
     return crash;
 }
 
@@ -348,8 +346,8 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
     const std::size_t count = std::min<std::size_t>(most_quoted, lines.size() - first);
     std::string text = "  standard error:\n";
     if (count < lines.size())
-        text = fmt::format("  standard error has {} line{}, which --json and --trace keep{}\n",
-                           lines.size(), lines.size() == 1 ? "" : "s", count > 0 ? ":" : "");
+        text = fmt::format("  standard error has {}, which --json and --trace keep{}\n",
+                           counted(lines.size(), "line"), count > 0 ? ":" : "");
     for (const std::string_view line : RemainingLines(lines).subspan(first, count))
         text += fmt::format("  | {}{}\n", printable_lines(utf8_prefix(line, widest_quote)),
                             line.size() > widest_quote ? "..." : "");

@@ -106,8 +106,7 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
         if (!text.empty() && text.size() + word.size() >= longest) break;
         text += (text.empty() ? "" : "_") + word.substr(0, longest);
     }
-    text = in_lower_case(text);
-    return text;
+    return in_lower_case(text);
 }
 
 // Returns true for a reason that C++'s standard library or our kit for C++ has worded.
@@ -172,11 +171,9 @@ std::string bare_name(std::string_view frame) {
 bool is_helper(std::string_view frame) {
     constexpr std::string_view names =
         " abort bug bugon check checkargument checkfailed checknotnull checkstate die ensure "
-        "expect "
-        "fail invariant must require unreachable unwrap verify rustbeginunwind ";
-    std::string name = bare_name(frame);
+        "expect fail invariant must require unreachable unwrap verify rustbeginunwind ";
+    std::string name = in_lower_case(bare_name(frame));
     std::erase(name, '_');
-    name = in_lower_case(name);
     return is_one_of(names, name) || has_any(name, {"assert", "panic", "fatal"}) ||
            has_any(frame, {"assert.", "Assert", "Preconditions.", "Requires.", "Validate.", "/zap",
                            "/logrus.", "/zerolog."}) ||

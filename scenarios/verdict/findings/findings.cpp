@@ -13,7 +13,6 @@
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -250,7 +249,7 @@ constexpr std::pair<std::string_view, std::string_view> headlines_by_id[] = {
 };
 
 Subcase subcase_in_sentence(const Finding& finding) {
-    const auto says = [&](std::string_view phrase) { return has_any(finding.sentence, {phrase}); };
+    const auto says = [&](std::string_view phrase) { return finding.sentence.contains(phrase); };
     if (finding.verdict == Verdict::not_linearizable && says(" before the get was called"))
         return says(after_recovery_suffix) ? Subcase::lost_data : Subcase::stale_read;
     if (finding_kind(finding.id).is(Family::failure) && says(broken_promise_prefix))

@@ -95,17 +95,10 @@ constexpr VariantRow variant_rows[] = {
       "campaign.no_release", "kept.gone"}},
 };
 
-bool is_among(std::string_view word, IdPatterns patterns) {
-    return std::ranges::any_of(patterns, [word](std::string_view pattern) {
-        return pattern.ends_with('*') ? word.starts_with(pattern.substr(0, pattern.size() - 1))
-                                      : word == pattern;
-    });
-}
-
 FindingKind kind_named(std::string_view name) {
     if (const auto check = raft::check_named(name)) return {Family::safety_check, check};
     for (const FamilyRow& row : family_rows)
-        if (is_among(name, row.names)) return {row.family};
+        if (has_id_like(row.names, name)) return {row.family};
     return {};
 }
 
@@ -121,7 +114,7 @@ FindingKind finding_kind(std::string_view id, std::string_view name) {
     FindingKind kind = name.empty() ? FindingKind{} : kind_named(name);
     if (kind.is(Family::unknown)) kind = kind_named(raft::check_in(id));
     for (const VariantRow& row : variant_rows)
-        if (is_among(id, row.ids)) kind.variant = row.variant;
+        if (has_id_like(row.ids, id)) kind.variant = row.variant;
     return kind;
 }
 

@@ -1,6 +1,7 @@
 // The kind of a finding, which is all that code may ask about its ID.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -99,6 +100,15 @@ struct FindingKind {
     }
     bool is_early_warning() const { return precedence() != raft::Precedence::usual; }
 };
+
+// Returns true if one of the patterns is the ID, or ends with '*' after a prefix of it.
+template <class Patterns>
+bool has_id_like(const Patterns& patterns, std::string_view id) {
+    return std::ranges::any_of(patterns, [id](std::string_view pattern) {
+        return pattern.ends_with('*') ? id.starts_with(pattern.substr(0, pattern.size() - 1))
+                                      : id == pattern;
+    });
+}
 
 // Returns the kind that an ID stands for, whether it is new, stored, or from a user's list. A
 // stored `name` decides on the family, because a kit's panic keeps the name of the crash that it

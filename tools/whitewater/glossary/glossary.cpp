@@ -333,7 +333,7 @@ void add_verdicts_and_exemptions(Glossary& entries) {
     }
     const std::string usual = "Usually nothing. --verbose counts these runs and names the first.";
     for (const scenarios::ExcuseRow& excuse : scenarios::excuses())
-        for (const std::string_view id : excuse.patterns())
+        for (const std::string_view id : parts_between(excuse.ids))
             entries.push_back({std::string(id), "an exemption",
                                fmt::format("If {}, then {}.", excuse.when, excuse.then),
                                importance_of(excuse.ground),
