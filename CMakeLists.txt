@@ -47,7 +47,8 @@ whitewater_layer(base FOLDER sim/base sim/faults LINKS fmt::fmt)
 set(trace_files sim/trace/deflate sim/trace/files sim/trace/upgrade)
 whitewater_layer(sim FOLDER sim WITHOUT sim/base sim/faults ${trace_files} LINKS whitewater::base)
 whitewater_layer(raft FOLDER raft/guest raft/invariants LINKS whitewater::base)
-whitewater_layer(linearizability FOLDER kv/linearizability LINKS whitewater::base)
+whitewater_layer(linearizability FOLDER kv/linearizability WITHOUT kv/linearizability/readers
+  LINKS whitewater::base)
 whitewater_layer(kv FOLDER kv WITHOUT kv/linearizability kv/replica kv/store/store.cpp
   LINKS whitewater::raft whitewater::sim whitewater::linearizability)
 # The code under test. A program with the property HAS_WOVEN_COPY brings all of it, with planted
@@ -97,16 +98,15 @@ if(NOT TARGET Boost::program_options OR NOT TARGET pugixml::pugixml)
   message(STATUS "Leaving out the program, which needs Boost.Program_options and pugixml")
   return()
 endif()
-whitewater_layer(histories FOLDER tools/importers/histories LINKS whitewater::linearizability)
+whitewater_layer(readers FOLDER kv/linearizability/readers LINKS whitewater::linearizability)
 whitewater_layer(rafts FOLDER scenarios/rafts scenarios/host
-  LINKS whitewater::report whitewater::histories)
+  LINKS whitewater::report whitewater::readers)
 target_compile_definitions(whitewater_rafts PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
   PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_include_directories(whitewater_rafts PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(campaign FOLDER scenarios/campaign LINKS whitewater::rafts Boost::headers)
 include(tools/cmake/campaign.cmake)
-whitewater_layer(analysis FOLDER tools/analysis tools/importers WITHOUT tools/importers/histories
-  LINKS whitewater::rafts)
+whitewater_layer(analysis FOLDER tools/analysis tools/importers LINKS whitewater::rafts)
 add_subdirectory(scenarios/bugs/weave)
 add_subdirectory(tools)
 include(tools/cmake/precompiled_headers.cmake)

@@ -8,12 +8,12 @@
 #include <span>
 #include <system_error>
 
+#include "kv/linearizability/readers/formats.hpp"
 #include "scenarios/host/file_writer.hpp"
 #include "scenarios/host/input.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"
-#include "tools/importers/histories/formats.hpp"
 
 namespace whitewater::host {
 

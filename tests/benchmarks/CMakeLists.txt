@@ -13,5 +13,5 @@ add_executable(benchmarks EXCLUDE_FROM_ALL ${sources} ../support/project_file.cp
   ../tools/importers/known_logs.cpp ../tools/importers/generated_logs.cpp)
 target_compile_definitions(benchmarks PRIVATE WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_link_libraries(benchmarks PRIVATE
-  whitewater::scenarios whitewater::trace whitewater::histories whitewater::warnings
+  whitewater::scenarios whitewater::trace whitewater::readers whitewater::warnings
   benchmark::benchmark_main)

@@ -4,11 +4,11 @@
 
 #include "kv/cluster/observers/real_time_order_checker.hpp"
 #include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
 #include "tests/tools/importers/known_logs.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -4,6 +4,8 @@
 #include "kv/linearizability/explain/timeline.hpp"
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/input.hpp"
 #include "sim/base/check.hpp"
@@ -12,8 +14,6 @@
 #include "tests/kv/linearizability/random_history.hpp"
 #include "tools/analysis/histories/doubts.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 
 namespace whitewater::fuzz {

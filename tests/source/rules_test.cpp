@@ -65,14 +65,14 @@ TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
                     .empty();
     };
     EXPECT_TRUE(breaks("commands/run.cpp", "commands/explore.hpp"));
-    EXPECT_TRUE(breaks("campaign/runs/engine.cpp", "commands/commands.hpp"));
-    EXPECT_TRUE(breaks("summary/junit.cpp", "campaign/summary.hpp"));
+    EXPECT_TRUE(breaks("run/run_scenarios.cpp", "commands/commands.hpp"));
+    EXPECT_TRUE(breaks("summary/junit.cpp", "run/run_files.hpp"));
     EXPECT_TRUE(breaks("summary/junit.cpp", "traces/show.hpp"));
-    EXPECT_TRUE(breaks("support/files.cpp", "adapters/guest.hpp"));
+    EXPECT_TRUE(breaks("support/options.cpp", "options/raft_choice.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "commands/commands.hpp"));
-    EXPECT_FALSE(breaks("commands/run.cpp", "support/files.hpp"));
-    EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/runs/engine.hpp"));
-    EXPECT_FALSE(breaks("campaign/plan.cpp", "adapters/guest.hpp"));
+    EXPECT_FALSE(breaks("commands/run.cpp", "support/options.hpp"));
+    EXPECT_FALSE(breaks("replay/replay.cpp", "replay/to_shrink.hpp"));
+    EXPECT_FALSE(breaks("replay/replay.cpp", "options/raft_choice.hpp"));
     EXPECT_FALSE(breaks("main.cpp", "commands/commands.hpp"));
 }
 

@@ -174,8 +174,8 @@ Findings branches_on_text(const SourceFile& file) {
 }
 
 bool must_be_deterministic(std::string_view path) {
-    for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/language/",
-                                          "scenarios/explain/", "tools/importers/histories/"})
+    for (const std::string_view folder :
+         {"sim/", "raft/", "kv/", "scenarios/language/", "scenarios/explain/"})
         if (path.starts_with(folder)) return true;
     return false;
 }

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <utility>
 
+#include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
@@ -20,7 +21,6 @@
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"
 #include "tools/analysis/server_logs/judge.hpp"
-#include "tools/importers/histories/formats.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 
 namespace whitewater::analysis {

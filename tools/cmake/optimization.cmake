@@ -7,7 +7,7 @@
 # Each event passes through these groups, and each operation of a history. Without a profile, GCC
 # inlines the wrong calls there. So the functions that most events reach are `gnu::flatten`, which
 # inlines all that they call, and their rare callees are `gnu::noinline`.
-set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizability tools_importers)
+set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizability kv_readers)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
 # about a tenth faster, and a search spends little time in them. -Og would save more, but less than
@@ -44,7 +44,7 @@ function(whitewater_optimization_of group options)
 endfunction()
 
 set(whitewater_layers_of_programs
-  base sim trace raft kv linearizability histories language scenarios explain workers swarm report
+  base sim trace raft kv linearizability readers language scenarios explain workers swarm report
   rafts campaign analysis tools)
 
 # Puts the units on a program's link line in the order of their optimization.

@@ -39,7 +39,7 @@ set(standard_headers <algorithm> <any> <array> <functional> <map> <memory> <opti
 whitewater_precompile(whitewater_simulation_headers LIKE sim
   HEADERS ${standard_headers} <sim/base/result.hpp> <sim/faults/fault.hpp> <sim/trace/trace.hpp>
   TARGETS whitewater_base whitewater_sim whitewater_trace whitewater_algorithm whitewater_raft
-    whitewater_kv whitewater_linearizability whitewater_histories whitewater_planted_bugs)
+    whitewater_kv whitewater_linearizability whitewater_readers whitewater_planted_bugs)
 
 # A unit may thus see the headers of a higher layer. tests/source checks that it includes none, and
 # the preset `dev` that it needs none. The language would gain nothing from this header.

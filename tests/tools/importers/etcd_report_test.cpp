@@ -2,9 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/tools/importers/read_log.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::etcd_report_test {
 namespace {

@@ -7,10 +7,10 @@
 #include <map>
 #include <sstream>
 
+#include "kv/linearizability/readers/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/tools/importers/read_log.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/tools/importers/read_log.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::order_of_events_test {
 namespace {

@@ -1,5 +1,5 @@
 // Tests that the quick reader of JSON Lines agrees with the general one.
-#include "tools/importers/histories/formats.hpp"
+#include "kv/linearizability/readers/formats.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "tools/importers/histories/formats.hpp"
+#include "kv/linearizability/readers/formats.hpp"
 
 namespace whitewater::linearizability {
 

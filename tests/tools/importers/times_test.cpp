@@ -1,5 +1,5 @@
 // Dates are read in each spelling that logs use, and impossible ones are refused.
-#include "tools/importers/histories/times.hpp"
+#include "kv/linearizability/readers/times.hpp"
 
 #include <gtest/gtest.h>
 

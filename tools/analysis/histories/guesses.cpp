@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "kv/linearizability/models/causes.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/text.hpp"
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::analysis {
 

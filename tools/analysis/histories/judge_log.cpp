@@ -9,12 +9,12 @@
 #include "kv/linearizability/explain/observed.hpp"
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/transactions.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::analysis {
 

@@ -11,10 +11,10 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/explain/timeline.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/result.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::analysis {
 

@@ -10,9 +10,9 @@
 
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/model_checker.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::analysis {
 

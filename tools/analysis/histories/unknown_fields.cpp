@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
+#include "kv/linearizability/readers/other_fields.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
-#include "tools/importers/histories/other_fields.hpp"
 
 namespace whitewater::analysis {
 

@@ -5,9 +5,9 @@
 #include <cctype>
 #include <charconv>
 
+#include "kv/linearizability/readers/times.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/text.hpp"
-#include "tools/importers/histories/times.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/importers/server_logs/log_file.hpp"
 

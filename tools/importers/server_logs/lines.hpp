@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "kv/linearizability/readers/field_finder.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
-#include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::importers {

@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "kv/linearizability/readers/field_finder.hpp"
 #include "raft/interface/types.hpp"
 #include "sim/base/result.hpp"
-#include "tools/importers/histories/field_finder.hpp"
 
 namespace whitewater::importers {
 

@@ -7,9 +7,9 @@
 #include <array>
 #include <string>
 
+#include "kv/linearizability/readers/times.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/importers/histories/times.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 
 namespace whitewater::importers {

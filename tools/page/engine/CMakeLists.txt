@@ -40,12 +40,11 @@ set(folders sim raft kv scenarios/language scenarios/run scenarios/verdict scena
   scenarios/export scenarios/report/result)
 # The sources in this folder have smaller substitutes for these.
 set(replaced sim/trace/deflate/ sim/trace/files/json.cpp sim/trace/files/json_line.cpp
-  sim/world/posix/ raft/guest/
-  scenarios/run/real_files/)
+  sim/world/posix/ raft/guest/ scenarios/run/real_files/)
 list(TRANSFORM folders REPLACE ".+" ${root}/\\0/*.cpp)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folders})
 list(JOIN replaced | replaced)
-list(FILTER sources EXCLUDE REGEX "^${root}/(${replaced})")
+list(FILTER sources EXCLUDE REGEX "^${root}/(${replaced}|kv/linearizability/readers/)")
 list(REMOVE_ITEM sources ${originals})
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp)
 

@@ -9,11 +9,11 @@
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 #include "tests/tools/importers/read_log.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
 #include "tools/analysis/histories/judge_log.hpp"
-#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::tools::export_test {
 namespace {

@@ -1,13 +1,13 @@
 // Converts times with whole numbers only, so that none is rounded past another.
-#include "tools/importers/histories/times.hpp"
+#include "kv/linearizability/readers/times.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <sstream>
 #include <string>
 
+#include "kv/linearizability/readers/log_builder.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
-#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

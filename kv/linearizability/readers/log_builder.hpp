@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "kv/linearizability/history/probe_table.hpp"
+#include "kv/linearizability/readers/other_fields.hpp"
 #include "kv/linearizability/recorded/log.hpp"
-#include "tools/importers/histories/other_fields.hpp"
 
 namespace whitewater::linearizability {
 

@@ -4,9 +4,9 @@
 #include <span>
 #include <utility>
 
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/readers/records.hpp"
 
 namespace whitewater::linearizability {
 namespace {

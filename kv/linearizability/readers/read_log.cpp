@@ -7,9 +7,9 @@
 #include <span>
 #include <utility>
 
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/log_builder.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/records.hpp"
 
 namespace whitewater::linearizability {
 

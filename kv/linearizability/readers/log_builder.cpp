@@ -1,5 +1,5 @@
 // Matches each end with its call, by its ID or by its process.
-#include "tools/importers/histories/log_builder.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "kv/linearizability/readers/times.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Parses EDN and JSON, which differ in little more than colons and commas.
-#include "tools/importers/histories/parse_data.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
 
 #include <fmt/format.h>
 

@@ -1,13 +1,13 @@
 // Hashes the values of unknown fields, and guesses which of these fields hold times.
-#include "tools/importers/histories/other_fields.hpp"
+#include "kv/linearizability/readers/other_fields.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/log_builder.hpp"
-#include "tools/importers/histories/times.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {

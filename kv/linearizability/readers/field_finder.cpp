@@ -1,5 +1,5 @@
 // Flattens a nested record, and matches the paths of its fields against names from the end.
-#include "tools/importers/histories/field_finder.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
 
 #include <fmt/format.h>
 

@@ -5,11 +5,11 @@
 #include <array>
 #include <vector>
 
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/readers/records.hpp"
+#include "kv/linearizability/readers/times.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/histories/records.hpp"
-#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/importers/histories/log_builder.hpp"
-#include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/readers/records.hpp"
 
 namespace whitewater::linearizability {
 

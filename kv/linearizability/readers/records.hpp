@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/log_builder.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Interprets the operations of a log as those of a store.
-#include "tools/importers/histories/store_history.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "tools/importers/histories/formats.hpp"
+#include "kv/linearizability/readers/formats.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "kv/linearizability/recorded/log.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 

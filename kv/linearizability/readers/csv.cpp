@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/records.hpp"
 
 namespace whitewater::linearizability {
 

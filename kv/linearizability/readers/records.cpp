@@ -1,15 +1,15 @@
 // Finds the parts of an operation among the fields of a record.
-#include "tools/importers/histories/records.hpp"
+#include "kv/linearizability/readers/records.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 #include <limits>
 
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/log_builder.hpp"
-#include "tools/importers/histories/times.hpp"
+#include "kv/linearizability/readers/field_finder.hpp"
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/readers/times.hpp"
 
 namespace whitewater::linearizability {
 

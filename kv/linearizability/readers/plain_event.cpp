@@ -1,5 +1,5 @@
 // Scans a line field by field, and gives up on everything that needs a closer look.
-#include "tools/importers/histories/formats.hpp"
+#include "kv/linearizability/readers/formats.hpp"
 
 #include <array>
 

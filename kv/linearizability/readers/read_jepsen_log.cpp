@@ -3,9 +3,9 @@
 #include <array>
 #include <utility>
 
+#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/parse_data.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
-#include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 
