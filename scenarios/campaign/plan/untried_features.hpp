@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/campaign/summarize/digest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/verdict/tally.hpp"
@@ -31,6 +30,13 @@ struct FeatureEvidence {
     bool is_ours = false;     // the Raft is our own, so there is no adapter
     bool is_swarm = false;    // the scenarios are random, so more seeds may try more
     std::uint64_t watched{};  // how many of the tally's runs noted which features worked
+};
+
+// Something that the Raft can do, but that no run did, or that Whitewater couldn't see.
+struct UntriedFeature {
+    std::string id;        // for programs, such as "snapshot_installs"
+    std::string name;      // for a list, such as "installing a snapshot"
+    std::string sentence;  // what is missing, and what the user can do
 };
 
 // Returns an item for each feature that worked in no run, the most important first. If no snapshot

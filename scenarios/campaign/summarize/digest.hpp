@@ -12,6 +12,7 @@
 #include <tuple>
 #include <vector>
 
+#include "scenarios/campaign/plan/untried_features.hpp"
 #include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/saved/upgrade_verdict.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
@@ -105,13 +106,6 @@ struct ListedScenario {
     bool has_passed_run = false;
     std::string notes{};  // lines on its advice, and on what it didn't check
     Duration time{};      // real time
-};
-
-// Something that the Raft can do, but that no run did, or that Whitewater couldn't see.
-struct UntriedFeature {
-    std::string id;        // for programs, such as "snapshot_installs"
-    std::string name;      // for a list, such as "installing a snapshot"
-    std::string sentence;  // what is missing, and what the user can do
 };
 
 // A function that the change under test has touched, and that the runs have missed, or partly so.
