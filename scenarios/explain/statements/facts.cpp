@@ -5,24 +5,6 @@
 
 namespace whitewater::explain {
 
-EventPattern EventPattern::where(std::uint64_t EventPattern::* field, std::uint64_t value) const {
-    EventPattern narrower = *this;
-    narrower.*field = value;
-    return narrower;
-}
-
-EventPattern EventPattern::with(NodeId other) const {
-    EventPattern narrower = *this;
-    narrower.peer = other;
-    return narrower;
-}
-
-EventPattern EventPattern::with_answer(Answer required) const {
-    EventPattern narrower = *this;
-    narrower.answer = required;
-    return narrower;
-}
-
 EventPattern EventPattern::in_term(std::uint64_t term) const {
     return where(&EventPattern::min_term, term).where(&EventPattern::max_term, term);
 }
@@ -39,10 +21,6 @@ EventPattern EventPattern::of_entry(raft::EntryId entry) const {
     return in_term(entry.term.value).at_index(entry.index.value);
 }
 
-EventPattern EventPattern::of_operation(OperationId op) const {
-    return where(&EventPattern::operation, op.value);
-}
-
 // Returns true if the event meets every condition of this pattern. Conditions on a message's
 // contents are looked up in the details of its `send` event.
 bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) const {
@@ -52,7 +30,7 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
     const bool has_label = event.label < label_bits && (labels >> event.label & 1U) != 0;
     // `labels` has one bit for each label that matches. Without any bit, all labels match.
     if (labels != 0 && !has_label) return false;
-    if (operation != 0 && event.op.value != operation) return false;
+    if (operation != OperationId{} && event.op != operation) return false;
     if (event.a < min_index || event.a > max_index) return false;
     if (event.term < min_term || event.term > max_term) return false;
     const sim::Details details = trace.details_of(event.msg);

@@ -5,6 +5,7 @@
 #include <limits>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <variant>
 #include <vector>
 
@@ -26,11 +27,16 @@ struct EventPattern {
     EventPattern labeled(Label label) const {
         return where(&EventPattern::labels, labels | 1U << static_cast<unsigned>(label));
     }
-    EventPattern where(std::uint64_t EventPattern::* field, std::uint64_t value) const;
+    template <class Value>
+    EventPattern where(Value EventPattern::* field, std::type_identity_t<Value> value) const {
+        EventPattern narrower = *this;
+        narrower.*field = value;
+        return narrower;
+    }
     // Requires that the event's peer is `other`.
-    EventPattern with(NodeId other) const;
+    EventPattern with(NodeId other) const { return where(&EventPattern::peer, other); }
     // Requires a reply that says yes, or one that says no.
-    EventPattern with_answer(Answer required) const;
+    EventPattern with_answer(Answer said) const { return where(&EventPattern::answer, said); }
     EventPattern in_term(std::uint64_t term) const;
     EventPattern term_at_least(std::uint64_t term) const {
         return where(&EventPattern::min_term, term);
@@ -39,7 +45,7 @@ struct EventPattern {
     EventPattern index_at_least(std::uint64_t index) const;
     EventPattern at_index(std::uint64_t index) const;
     EventPattern of_entry(raft::EntryId entry) const;
-    EventPattern of_operation(OperationId op) const;
+    EventPattern of_operation(OperationId op) const { return where(&EventPattern::operation, op); }
 
     bool matches(const sim::Trace& trace, const sim::Record& event) const;
 
@@ -48,7 +54,7 @@ struct EventPattern {
     NodeId peer{};
     Answer answer{};
     std::uint64_t labels = 0;  // one bit for each label that matches
-    std::uint64_t operation = 0;
+    OperationId operation{};
     std::uint64_t min_index = 0;
     std::uint64_t max_index = unlimited;
     std::uint64_t min_term = 0;

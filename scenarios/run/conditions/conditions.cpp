@@ -4,11 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
 
 #include "kv/cluster/convergence.hpp"
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/run/conditions/evaluation.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/base/text.hpp"
 
@@ -16,8 +19,9 @@ namespace whitewater::scenarios {
 
 namespace {
 
-using Question = Evaluation::Question;
-using Running = Evaluation::Running;
+enum class Question { holds, what_it_saw, missing_for_always, missing_for_never };
+// How many of the selected nodes must be up for a condition to mean anything.
+enum class Running { all, one, none };
 
 Role role_of(const kv::ServerView& view) {
     if (!view.is_up) return Role::down;
@@ -33,78 +37,80 @@ bool has_terms(const kv::ServerView& view, const std::vector<std::uint64_t>& ter
     return true;
 }
 
-// Evaluates one condition, with one overload for each kind.
+// Evaluates one condition once, with one overload for each kind. It answers one `question`, and
+// builds only the text for that. Conditions::holds() runs after every event, and builds none.
 struct Evaluator {
-    Evaluation& evaluation;
-    const Conditions& conditions = evaluation.conditions;
+    const Conditions& conditions;
+    Key key;
+    Question question = Question::holds;
+    std::string answer{};
     const kv::Cluster& cluster = conditions.cluster;
 
-    bool operator()(const HasLeader& test) const {
+    bool operator()(const HasLeader& test) {
         if (test.among) {
-            evaluation.needs(*test.among, Running::one);
-            if (evaluation.question == Question::what_it_saw)
-                (*this)(HasRole{*test.among, Role::leader});
+            needs(*test.among, Running::one);
+            if (question == Question::what_it_saw) (*this)(HasRole{*test.among, Role::leader});
         } else {
-            if (evaluation.question == Question::missing_for_never && cluster.up().is_empty())
-                evaluation.answer = "every node was down at " + to_text(cluster.world().now());
-            evaluation.saw([&] { return describe_leaders(cluster); });
+            if (question == Question::missing_for_never && cluster.up().is_empty())
+                answer = "every node was down at " + to_text(cluster.world().now());
+            saw([&] { return describe_leaders(cluster); });
         }
-        return conditions.leader_found(test, evaluation.key).has_value();
+        return conditions.leader_found(test, key).has_value();
     }
 
-    bool operator()(const LeaderCount& test) const {
-        evaluation.saw([&] { return describe_leaders(cluster); });
+    bool operator()(const LeaderCount& test) {
+        saw([&] { return describe_leaders(cluster); });
         return holds(cluster.leader_count(), test.comparison, test.count);
     }
 
-    bool operator()(const HasRole& test) const {
+    bool operator()(const HasRole& test) {
         if (test.on)
             return holds_on(*test.on, test.who, [&](const raft::Configuration& used, NodeSet who) {
                 const NodeSet voting = who & used.voters();
-                return Evaluation::is_any(test.who) ? !voting.is_empty() : voting == who;
+                return is_any(test.who) ? !voting.is_empty() : voting == who;
             });
         if (test.role == Role::voter) return are_voters(test.who);
-        evaluation.needs(test.who, test.role == Role::down ? Running::none : Running::all);
+        needs(test.who, test.role == Role::down ? Running::none : Running::all);
         const auto fits = [&](NodeId id) { return role_of(cluster.view(id)) == test.role; };
-        return evaluation.holds_for_nodes(test.who, fits, [&](NodeId id) {
+        return holds_for_nodes(test.who, fits, [&](NodeId id) {
             const std::string role(scenarios::word_for(role_of(cluster.view(id))));
             return NodePredicate{"is " + role, "are " + role + (cluster.view(id).is_up ? "s" : "")};
         });
     }
 
-    bool operator()(const IsJoint& test) const {
+    bool operator()(const IsJoint& test) {
         return holds_for_used_members(
             test.who, [](const raft::Configuration& used) { return used.is_joint(); });
     }
 
     // Returns true if the selected nodes' terms compare to the test's term as it demands. That term
     // may be relative to one that an earlier `let` has named.
-    bool operator()(const TermIs& test) const {
-        evaluation.needs(test.who, Running::all);  // the term of a node that is down can't change
+    bool operator()(const TermIs& test) {
+        needs(test.who, Running::all);  // the term of a node that is down can't change
         const auto base = conditions.named.terms.find(test.base);
         const bool has_base = base != conditions.named.terms.end();
         if (!has_base && !test.base.empty()) {  // `lenient on` skipped the `let` of this name
-            evaluation.saw([&] { return fmt::format("'{}' names no term", test.base); });
+            saw([&] { return fmt::format("'{}' names no term", test.base); });
             return false;
         }
         const std::uint64_t sum = test.term + (has_base ? base->second : 0);
         const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
         const auto term_of = [&](NodeId id) { return cluster.view(id).term; };
-        const bool is_true = evaluation.holds_for_nodes(
+        const bool is_true = holds_for_nodes(
             test.who, [&](NodeId id) { return holds(term_of(id).value, test.comparison, term); },
             [&](NodeId id) { return NodePredicate::has(fmt::format("term {}", term_of(id))); });
         if (has_base)
-            evaluation.saw([&] {
+            saw([&] {
                 return fmt::format(", and '{}' is term {}", test.base, raft::Term{base->second});
             });
         return is_true;
     }
 
-    bool operator()(const LogHas& test) const {
-        evaluation.needs(test.who, Running::all);
+    bool operator()(const LogHas& test) {
+        needs(test.who, Running::all);
         const bool wanted = test.presence == Presence::holds;
         const auto has_value = [&](NodeId id) { return cluster.log_holds(id, test.value); };
-        return evaluation.holds_for_nodes(
+        return holds_for_nodes(
             test.who, [&](NodeId id) { return has_value(id) == wanted; },
             [&](NodeId id) {
                 return has_value(id) ? NodePredicate::has("it")
@@ -112,7 +118,7 @@ struct Evaluator {
             });
     }
 
-    bool operator()(const LogIs& test) const {
+    bool operator()(const LogIs& test) {
         const auto terms_of = [&](NodeId id) {
             const kv::ServerView& view = cluster.view(id);
             std::string terms;
@@ -121,39 +127,39 @@ struct Evaluator {
             return NodePredicate::has(terms.empty() ? "an empty log" : "terms" + terms);
         };
         const auto fits = [&](NodeId id) { return has_terms(cluster.view(id), test.terms); };
-        return evaluation.holds_for_nodes(test.who, fits, terms_of);
+        return holds_for_nodes(test.who, fits, terms_of);
     }
 
-    bool operator()(const Committed& test) const {
+    bool operator()(const Committed& test) {
         const auto has_value = [&](NodeId id) { return cluster.has_committed(id, test.value); };
         const auto progress = [&](NodeId id) {
             return NodePredicate::has(has_value(id) ? "committed it" : "not committed it");
         };
-        if (test.on) return evaluation.holds_for_nodes(*test.on, has_value, progress);
-        evaluation.saw([&] { return describe_each(cluster.servers(), progress); });
+        if (test.on) return holds_for_nodes(*test.on, has_value, progress);
+        saw([&] { return describe_each(cluster.servers(), progress); });
         return cluster.servers().any_of(has_value);
     }
 
-    bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
-    bool operator()(const StoreLacks& test) const { return store(test.who, test.key, {}); }
+    bool operator()(const StoreHolds& test) { return store(test.who, test.key, test.value); }
+    bool operator()(const StoreLacks& test) { return store(test.who, test.key, {}); }
 
     // n1 and n2 both campaign in term 1, and n1 wins. If it appends no empty entry, all have the
     // same term and the same empty log, although n2 is a candidate until the first heartbeat
     // arrives.
-    bool operator()(const Converged&) const {
+    bool operator()(const Converged&) {
         const bool agree = is_converged(cluster);
         for (const NodeId id : agree ? converging_members(cluster) : NodeSet()) {
             if (role_of(cluster.view(id)) != Role::candidate) continue;
-            evaluation.saw([&] { return name_of(id) + " is still a candidate"; });
+            saw([&] { return name_of(id) + " is still a candidate"; });
             return false;
         }
-        evaluation.saw([&] { return convergence(cluster); });
+        saw([&] { return convergence(cluster); });
         return agree;
     }
 
-    bool operator()(const ClientIdle& test) const {
+    bool operator()(const ClientIdle& test) {
         const bool is_idle = cluster.is_idle(client_ordinal(test.client));
-        evaluation.saw([&] {
+        saw([&] {
             return name_of(test.client) +
                    (is_idle ? " is idle" : " is still waiting for an answer");
         });
@@ -161,13 +167,13 @@ struct Evaluator {
     }
 
     // Returns true if every load has ended, and its last operations have their answers.
-    bool operator()(const LoadDone&) const {
+    bool operator()(const LoadDone&) {
         // Without a load, this condition is true, so `always` would pass without checking anything.
-        if (evaluation.question == Question::missing_for_always && conditions.loads.empty())
-            evaluation.answer = "no load had started";
+        if (question == Question::missing_for_always && conditions.loads.empty())
+            answer = "no load had started";
         const bool is_done =
             std::ranges::all_of(conditions.loads, [](const auto& load) { return load->is_done(); });
-        evaluation.saw([&]() -> std::string {
+        saw([&]() -> std::string {
             // A load is over when it starts no more operations, and done when those have ended,
             // too.
             const auto running = std::ranges::count_if(
@@ -181,55 +187,55 @@ struct Evaluator {
         return is_done;
     }
 
-    bool operator()(const MembersAre& test) const {
+    bool operator()(const MembersAre& test) {
         if (test.on)
             return holds_on(*test.on, test.who, [](const raft::Configuration& used, NodeSet who) {
                 return !used.is_joint() && who == used.voters();
             });
         const raft::Configuration& members = cluster.configuration();
-        evaluation.saw([&] { return "the members are " + describe(members); });
-        const auto named = conditions.selection.choose(test.who, evaluation.key);
+        saw([&] { return "the members are " + describe(members); });
+        const auto named = conditions.selection.choose(test.who, key);
         return named && !members.is_joint() && *named == members.voters();
     }
 
     // Returns true if the number of matching messages since the test's time compares as it demands.
     // A time in the future is reported as missing input, because the check would then see nothing.
-    bool operator()(const MessageCount& test) const {
-        const bool asks_for_input = evaluation.question == Question::missing_for_always ||
-                                    evaluation.question == Question::missing_for_never;
+    bool operator()(const MessageCount& test) {
+        const bool asks_for_input =
+            question == Question::missing_for_always || question == Question::missing_for_never;
         if (asks_for_input && test.since > cluster.world().now())
-            evaluation.answer = "it only counts from " + to_text(test.since);
+            answer = "it only counts from " + to_text(test.since);
         // `ends` holds the senders and then the receivers. It is empty if a selector matches no
         // node.
         const std::vector<NodeSet> ends =
-            test.links ? evaluation.choose({&test.links->from, &test.links->to})
+            test.links ? choose({&test.links->from, &test.links->to})
                        : std::vector(2, cluster.servers() | cluster.clients());
         if (ends.empty()) return false;
         const std::uint64_t sent = conditions.messages.sent(test, ends[0], ends[1]);
-        evaluation.saw([&] {
+        saw([&] {
             return fmt::format("{} such {} sent", sent,
                                sent == 1 ? "message was" : "messages were");
         });
         return holds(sent, test.comparison, test.count);
     }
 
-    bool operator()(const Fired& test) const {
+    bool operator()(const Fired& test) {
         const std::uint64_t count = conditions.fired(test.fault);
-        evaluation.saw([&] {
+        saw([&] {
             return fmt::format("'{}' took effect {}", scenarios::word_for(test.fault),
                                counted(count, "time"));
         });
         return count > 0;
     }
 
-    bool operator()(const HasOutcome& test) const {
+    bool operator()(const HasOutcome& test) {
         const auto named = conditions.named.operations.find(test.operation);
         if (named == conditions.named.operations.end() || !named->second.result) {
-            evaluation.saw([&] { return fmt::format("'{}' has no outcome yet", test.operation); });
+            saw([&] { return fmt::format("'{}' has no outcome yet", test.operation); });
             return false;
         }
         const NamedOperation& operation = named->second;
-        evaluation.saw([&] {
+        saw([&] {
             return fmt::format("'{}' ended with '{}'", test.operation,
                                kv::describe(operation_kind(operation.kind), *operation.result));
         });
@@ -238,11 +244,11 @@ struct Evaluator {
 
     // Returns true if the servers run, and each uses a configuration that fits.
     template <class Fits>
-    bool holds_for_used_members(const Selector& servers, Fits fits) const {
-        evaluation.needs(servers, Running::all);
+    bool holds_for_used_members(const Selector& servers, Fits fits) {
+        needs(servers, Running::all);
         const auto used_by = [&](NodeId id) { return cluster.membership().used_by(id); };
         const auto has_it = [&](NodeId id) { return cluster.view(id).is_up && fits(used_by(id)); };
-        return evaluation.holds_for_nodes(servers, has_it, [&](NodeId id) {
+        return holds_for_nodes(servers, has_it, [&](NodeId id) {
             if (!cluster.view(id).is_up) return NodePredicate{"is down", "are down"};
             return NodePredicate::has("the members " + describe(used_by(id)));
         });
@@ -250,46 +256,89 @@ struct Evaluator {
 
     // Does the same for a test of the nodes `who`.
     template <class Fits>
-    bool holds_on(const Selector& servers, const Selector& who, Fits fits) const {
-        const std::vector<NodeSet> chosen = evaluation.choose({&who});
+    bool holds_on(const Selector& servers, const Selector& who, Fits fits) {
+        const std::vector<NodeSet> chosen = choose({&who});
         return !chosen.empty() && holds_for_used_members(servers, [&](const auto& used) {
             return fits(used, chosen.front());
         });
     }
 
-    bool are_voters(const Selector& who) const {
-        evaluation.needs(who, Running::none);
+    bool are_voters(const Selector& who) {
+        needs(who, Running::none);
         const auto votes = [&](NodeId id) { return cluster.configuration().voters().contains(id); };
-        return evaluation.holds_for_nodes(who, votes, [&](NodeId id) {
+        return holds_for_nodes(who, votes, [&](NodeId id) {
             return NodePredicate::has(votes(id) ? "a vote" : "no vote");
         });
     }
 
     bool store(const Selector& who, const std::string& name,
-               const std::optional<std::string>& wanted) const {
-        evaluation.needs(who, Running::all);
+               const std::optional<std::string>& wanted) {
+        needs(who, Running::all);
         const auto fits = [&](NodeId id) {
             return cluster.store(id) != nullptr && cluster.store(id)->read(name) == wanted;
         };
-        return evaluation.holds_for_nodes(who, fits, [&](NodeId id) {
+        return holds_for_nodes(who, fits, [&](NodeId id) {
             if (cluster.store(id) == nullptr) return NodePredicate{"is down", "are down"};
             const std::optional<std::string> value = cluster.store(id)->read(name);
             return NodePredicate::has(value ? kv::shortened(name) + " = " + kv::shortened(*value)
                                             : "no " + kv::shortened(name));
         });
     }
+
+    static bool is_any(const Selector& who) { return who.items.front().pick == Pick::any_of; }
+
+    // Appends `text()` to the answer if the question is what the condition saw.
+    template <class MakeText>
+    void saw(MakeText text) {
+        if (question == Question::what_it_saw) answer += text();
+    }
+
+    // Returns the nodes of each selector, or nothing if one of them matches no node.
+    std::vector<NodeSet> choose(const std::vector<const Selector*>& selectors) {
+        auto chosen = conditions.selection.choose(selectors, key);
+        if (chosen) return std::move(*chosen);
+        saw([&] { return "there was no " + chosen.error().wanted; });
+        return {};
+    }
+
+    // Returns true if `who` matches at least one node and `test` is true for each of them. After
+    // `any`, one of them is enough. `predicate_of` describes a node.
+    template <class Test, class PredicateOf>
+    bool holds_for_nodes(const Selector& who, Test test, PredicateOf predicate_of) {
+        const std::vector<NodeSet> chosen = choose({&who});
+        if (chosen.empty()) return false;
+        saw([&] { return describe_each(chosen.front(), predicate_of); });
+        return is_any(who) ? chosen.front().any_of(test) : chosen.front().all_of(test);
+    }
+
+    // Sets the answer if `never` would pass vacuously, because `who` matches no node, or too few of
+    // its nodes are up.
+    void needs(const Selector& who, Running running) {
+        if (question != Question::missing_for_never) return;
+        const auto nodes = conditions.selection.choose(who, key);
+        if (!nodes) {
+            answer = "there was " + nodes.error().sentence;
+            return;
+        }
+        const NodeSet down = *nodes - cluster.up();
+        if (down.is_empty() || running == Running::none) return;
+        // One node that is down can keep a condition about all nodes false. After `any`, or if not
+        // all have to run, the check is only vacuous when every node is down.
+        if ((running == Running::all && !is_any(who)) || down == *nodes)
+            answer = fmt::format("{} {} down at {}", names_of(down),
+                                 down.size() == 1 ? "was" : "were", to_text(cluster.world().now()));
+    }
 };
 
-std::string answer_of(Evaluation evaluation, const Condition& condition) {
-    std::visit(Evaluator{evaluation}, condition.test);
-    return evaluation.answer;
+std::string answer_of(Evaluator evaluator, const Condition& condition) {
+    std::visit(evaluator, condition.test);
+    return evaluator.answer;
 }
 
 }  // namespace
 
 bool Conditions::holds(const Condition& condition, Key key) const {
-    Evaluation evaluation{*this, key};
-    return std::visit(Evaluator{evaluation}, condition.test);
+    return std::visit(Evaluator{*this, key}, condition.test);
 }
 
 std::string what_it_saw(const Conditions& conditions, const Condition& condition, Key key) {

@@ -280,16 +280,18 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     for (const Observation& observation : effects.observations) {
         if (observation.kind == ObservationKind::role_changed)
             leads = observation.role == raft::Role::leader;
-        if (observation.kind != ObservationKind::voted || observation.peer != settings.self)
-            continue;
-        // The server has voted for itself, so an election begins. A count that has become
-        // suspicious stays, so that a timely election doesn't hide it from timer_hint().
-        if (early_elections < suspicious_count)
-            early_elections =
-                now < last_candidacy + settings.election_min / 2 ? early_elections + 1 : 0;
-        if (waits.size() < equal_draws) waits.push_back(now - last_candidacy);
-        last_candidacy = now;
+        if (observation.kind == ObservationKind::voted && observation.peer == settings.self)
+            note_candidacy(settings.election_min, now);
     }
+}
+
+// Notes that the server has voted for itself, so an election begins. A count that has become
+// suspicious stays, so that a timely election doesn't hide it from timer_hint().
+void TimerWatch::note_candidacy(Duration shortest_timeout, LocalTime now) {
+    const bool is_early = now < last_candidacy + shortest_timeout / 2;
+    if (early_elections < suspicious_count) early_elections = is_early ? early_elections + 1 : 0;
+    if (waits.size() < equal_draws) waits.push_back(now - last_candidacy);
+    last_candidacy = now;
 }
 
 // Returns a sentence about a likely mistake in an adapter's timers, or "". It looks for a server

@@ -34,6 +34,7 @@ struct TimerWatch {
     // Updates the facts after a step. `input` is null for the start, and when a step is resumed.
     void note(const raft::Settings& settings, LocalTime now, const raft::Input* input,
               const raft::Effects& effects);
+    void note_candidacy(Duration shortest_timeout, LocalTime now);
 };
 using TimerWatches = std::array<TimerWatch, max_nodes + 1>;  // by the number of the server
 

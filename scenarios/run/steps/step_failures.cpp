@@ -8,9 +8,9 @@
 
 namespace whitewater::scenarios {
 
-void StepFailures::fail(Verdict verdict, const Step& step, std::string name,
+void StepFailures::fail(Verdict verdict, const Step& step, const char* name,
                         const std::string& sentence) {
-    failure_ = finding_for(verdict, step, std::move(name), sentence);
+    failure_ = finding_for(verdict, step, name, sentence);
     failed_step_ = &step;
 }
 
@@ -21,15 +21,15 @@ void StepFailures::fail(const Step& step, const Unmatched& unmatched) {
     if (unmatched.at.line == step.at.line) failure_->where = unmatched.at;
 }
 
-bool StepFailures::miss(Verdict verdict, const Step& step, std::string name,
+bool StepFailures::miss(Verdict verdict, const Step& step, const char* name,
                         const std::string& sentence) {
     if (!step.is_quality) {
-        fail(verdict, step, std::move(name), sentence);
+        fail(verdict, step, name, sentence);
         return false;
     }
     if (!std::ranges::contains(missed_steps_, &step)) {
         missed_steps_.push_back(&step);
-        missed_qualities_.push_back(finding_for(verdict, step, std::move(name), sentence));
+        missed_qualities_.push_back(finding_for(verdict, step, name, sentence));
     }
     ending_.reset();  // it describes failure()
     return true;
@@ -54,9 +54,9 @@ bool StepFailures::skip() {
     return true;
 }
 
-Finding StepFailures::finding_for(Verdict verdict, const Step& step, std::string name,
+Finding StepFailures::finding_for(Verdict verdict, const Step& step, const char* name,
                                   const std::string& sentence) const {
-    Finding finding = make_finding(verdict, id_for(std::move(name) + ".step", step.text),
+    Finding finding = make_finding(verdict, id_for(std::string(name) + ".step", step.text),
                                    sequence_.where() + sentence, {step.text});
     finding.where = step.at;
     return found_now(std::move(finding), world_);

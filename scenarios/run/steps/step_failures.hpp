@@ -28,9 +28,9 @@ class StepFailures {
     void note_ending(Ending ending) { ending_ = ending; }
     // Records that the cluster didn't do what the step demands. Returns true if the steps go on,
     // because that was only a quality.
-    bool miss(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
+    bool miss(Verdict verdict, const Step& step, const char* name, const std::string& sentence);
     // Ends the steps, even if this one states a quality.
-    void fail(Verdict verdict, const Step& step, std::string name, const std::string& sentence);
+    void fail(Verdict verdict, const Step& step, const char* name, const std::string& sentence);
     void fail(const Step& step, const Unmatched& unmatched);
     // Fails the step without composing a sentence, if it will be skipped and nobody will read that.
     // Returns false otherwise. REQUIRES: it is no assertion and no `stop`.
@@ -57,7 +57,7 @@ class StepFailures {
         return scenario_.setup.is_lenient || step.at.line < lenient_before_;
     }
     bool has_wrong_answer() const { return ending_ == Ending::answered; }
-    Finding finding_for(Verdict verdict, const Step& step, std::string name,
+    Finding finding_for(Verdict verdict, const Step& step, const char* name,
                         const std::string& sentence) const;
 
     const Scenario& scenario_;

@@ -48,12 +48,10 @@ VacuityCheck::VacuityCheck(const FaultCounts& faults,
     for (const FaultCounts::Injected& idle : faults.never_fired()) {
         const bool is_warning =
             idle.if_idle == warning || (idle.if_idle == depends_on_raft && rules.has_adapter);
-        add_idle({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at,
-                  "no_effect", idle.step},
-                 is_warning ? Consequence::warning : Consequence::vacuous);
+        add({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at, "no_effect",
+             idle.step, is_warning});
     }
-    for (const EmptyStep& empty : empty_steps)
-        add_idle(empty, empty.is_idle ? Consequence::warning : Consequence::vacuous);
+    for (const EmptyStep& empty : empty_steps) add(empty);
     for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs))
         if (clause.report.fired == 0 && !clause.is_precaution) add_idle_clause(clause);
 }
@@ -63,23 +61,19 @@ void VacuityCheck::add_idle_clause(const ChaosRun::ClauseRecord& clause) {
     EmptyStep idle{fmt::format("the chaos clause '{}' never took effect", report.text), "",
                    clause.at, "idle_clause", report.text};
     const bool was_due_often = report.expected >= expected_enough;
-    if (report.injected > 0 || (clause.depends_on_raft && rules_.has_adapter) ||
-        !(clause.is_too_rare || was_due_often)) {
-        idle.reason = "there was nothing to act on";
-        return add_idle(idle, Consequence::warning);
-    }
+    idle.is_idle = report.injected > 0 || (clause.depends_on_raft && rules_.has_adapter) ||
+                   !(clause.is_too_rare || was_due_often);
     idle.reason = clause.is_too_rare ? "the chaos ends before its first turn"
                                      : fmt::format("it was due {} times", report.attempted);
+    if (idle.is_idle) idle.reason = "there was nothing to act on";
     add(idle);
 }
 
-void VacuityCheck::add_idle(const EmptyStep& idle, Consequence consequence) {
-    if (consequence == Consequence::vacuous || rules_.fails) return add(idle);
-    const std::string line = idle.at.line == 0 ? "" : fmt::format("line {}: ", idle.at.line);
-    idle_faults_.push_back(fmt::format("{}{}: {}", line, idle.problem, idle.reason));
-}
-
 void VacuityCheck::add(const EmptyStep& empty) {
+    if (empty.is_idle && !rules_.fails) {
+        const std::string line = empty.at.line == 0 ? "" : fmt::format("line {}: ", empty.at.line);
+        return idle_faults_.push_back(line + empty.problem + ": " + empty.reason);
+    }
     vacuous_.push_back(make_finding(Verdict::vacuous,
                                     id_for("vacuity_check." + empty.variant, empty.step),
                                     empty.problem + ": " + empty.reason, {empty.step}));

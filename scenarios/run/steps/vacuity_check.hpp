@@ -38,9 +38,7 @@ class VacuityCheck {
     const std::vector<std::string>& idle_faults() const { return idle_faults_; }
 
   private:
-    enum class Consequence { vacuous, warning };
     void add(const EmptyStep& empty);
-    void add_idle(const EmptyStep& idle, Consequence consequence);
     void add_idle_clause(const ChaosRun::ClauseRecord& clause);
 
     IdleRules rules_;
