@@ -23,11 +23,6 @@ struct SavedVerdict : FailureOrigin {
     std::string directory{};                // the working directory when it was saved
     std::string directory_from_folder{};    // that directory, relative to the failure's folder
     std::vector<std::string> raft_files{};  // those that must exist to open the Raft
-
-    // Returns true if a step of the scenario failed, and no check of Whitewater.
-    bool is_of_step() const { return finding.where.line != 0; }
-    // Returns true for a failure of a test's own property, which only that test could find again.
-    bool is_of_property() const { return finding.kind.is(Variant::property_failed); }
 };
 
 // Returns the content of verdict.json for a failure in `folder`.

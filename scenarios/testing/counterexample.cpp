@@ -99,8 +99,7 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
     origin.test_command = test.command;
     // The command line has no Raft, state machine, or property that is linked into the test.
     const bool lacks_raft = !origin.raft.empty() && origin.source.is_empty();
-    origin.needs_test = lacks_raft || run.application ||
-                        result.findings.front().kind.is(scenarios::Variant::property_failed);
+    origin.needs_test = lacks_raft || run.application || result.findings.front().is_of_property();
     return origin;
 }
 
@@ -108,7 +107,7 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
 scenarios::ShortExplanation opening_of(const scenarios::Finding& finding,
                                        const scenarios::FailureFolder* folder) {
     // We can't know which events a user's property depends on, so any cause would be a guess.
-    if (finding.kind.is(scenarios::Variant::property_failed))
+    if (finding.is_of_property())
         return {.losses = {"The property doesn't hold: " + finding.sentence}};
     const auto opening = folder == nullptr ? std::nullopt : explanation_in(*folder).opening;
     return opening ? *opening : scenarios::short_explanation({finding}, {}, {});

@@ -24,14 +24,6 @@ bool has_failed(const RunResult& result) {
     return !result.findings.empty() && !is_inconclusive(result);
 }
 
-bool is_assertion(const Finding& finding) {
-    return finding.kind.is(scenarios::Variant::property_failed);
-}
-
-bool is_of_step(const Finding& finding) {
-    return finding.where.line != 0;
-}
-
 // Returns the ID of the first harm that came no later than the assertion, or "". A known stale read
 // explains why the test has seen an old value. A known hazard, such as a vote that was sent before
 // it was saved, doesn't: it may be in every run, and would hide all assertions.
@@ -40,7 +32,7 @@ std::string harm_before(const Finding& assertion, const RunResult& result) {
     for (const scenarios::RuledFinding& known : result.excused()) findings.push_back(known.finding);
     for (const Finding& finding : findings) {
         const bool is_harm = gravity_of(finding) == name_of(raft::Gravity::harm);
-        if (is_harm && !is_of_step(finding) && finding.event <= assertion.event) return finding.id;
+        if (is_harm && !finding.is_of_step() && finding.event <= assertion.event) return finding.id;
     }
     return "";
 }
@@ -48,7 +40,7 @@ std::string harm_before(const Finding& assertion, const RunResult& result) {
 // Lets the assertion fail the run, unless a check has failed, or a known failure explains it.
 void add_assertion(const Finding& assertion, const std::string& harm, RunResult& result) {
     // An `always` may fail during an `await` that then times out.
-    if (has_failed(result) && !is_of_step(result.findings.front())) return;
+    if (has_failed(result) && !result.findings.front().is_of_step()) return;
     result.fail_only_by(assertion);
     if (harm.empty()) return ignore_known(result, testing::run_options().known);
     result.exemptions.push_back({"known.before_assertion", assertion.sentence,
@@ -68,7 +60,7 @@ std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     constexpr std::size_t most_bytes_of_values = 1'000;
     const Finding& finding = failed.result.findings.front();
     std::string text;
-    if (is_assertion(finding))
+    if (finding.is_of_property())
         text = fmt::format("The test failed at {} of simulated time:\n{}", to_text(finding.at),
                            indented(printable_lines(failed.objection.message)));
     if (!end.values.empty())
@@ -87,7 +79,7 @@ std::string log_in(const SearchEnd& end) {
 // The ID of a failed step depends on its text, in which a body may name another server after
 // shrinking.
 std::string kind_of(const Finding& finding, const Objection& objection, Author author) {
-    if (is_built_in_check(finding) || (is_of_step(finding) && author != Author::body))
+    if (is_built_in_check(finding) || (finding.is_of_step() && author != Author::body))
         return finding.id;
     return fmt::format("{} at {}", finding.name(),
                        testing::place_text(objection.file, objection.line));
@@ -119,7 +111,7 @@ testing::TestJudge judge_of_repetitions(const FailedCase& failed, const Reported
         if (reported.cases.author() != Author::body)
             return reported.cases.judged(std::move(result), reported.shared);
         const Finding& finding = failed.result.findings.front();
-        if (is_assertion(finding) && result.fingerprint == failed.result.fingerprint)
+        if (finding.is_of_property() && result.fingerprint == failed.result.fingerprint)
             result.fail_only_by(finding);
         return result;
     };
@@ -130,7 +122,7 @@ std::string unsavable_text(const FailedCase& failed, const SearchEnd& end,
                            const Diagnostic& reason) {
     const Finding& finding = failed.result.findings.front();
     std::string text = opening_of(failed, end) + log_in(end);
-    if (!is_assertion(finding))
+    if (!finding.is_of_property())
         text += fmt::format("{}: {}\n", finding.id, printable(cut_to(finding.sentence, 1'000)));
     return text + fmt::format("The run can't be saved as a scenario: {}\n", reason.message);
 }
@@ -138,7 +130,7 @@ std::string unsavable_text(const FailedCase& failed, const SearchEnd& end,
 }  // namespace
 
 bool is_built_in_check(const Finding& finding) {
-    return !is_of_step(finding) && !is_assertion(finding);
+    return !finding.is_of_step() && !finding.is_of_property();
 }
 
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs) {
@@ -157,7 +149,7 @@ std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& ru
     if (!has_failed(result)) return std::nullopt;
 
     Objection objection{Objection::Kind::failure, "", end.last_call.file, end.last_call.line};
-    if (is_assertion(result.findings.front())) {
+    if (result.findings.front().is_of_property()) {
         objection.message = end.objection.message;
         if (!end.objection.file.empty()) objection = end.objection;
     }
@@ -198,7 +190,7 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
     // Only the body can repeat its own run. Any other is in the folder.
     if (is_live && !shrunk) {
         saved.opening.insert(0, opening_of(failed, end));
-        saved.is_explained = is_assertion(finding);
+        saved.is_explained = finding.is_of_property();
     } else {
         const std::string folder = shell_word(testing::folder_of_test(shared.name));
         saved.command =

@@ -123,9 +123,9 @@ class SearchOfCases final : public PropertySearch {
         if (objection.kind != Objection::Kind::mistake && !ended.recording.steps.empty())
             failed = judge(std::move(ended), cases_->author(), runs_);
         if (failure_) progress_.count_run();
+        // While RapidCheck shrinks, a case that fails in another way counts as passed.
         if (failed && (!failure_ || failed->kind == failure_->kind)) {
-            const bool is_first = !failure_;
-            failure_ = std::move(failed);
+            const bool is_first = !std::exchange(failure_, std::move(failed));
             if (is_first) announce_failure();
             return {Objection::Kind::failure};
         }
@@ -202,18 +202,18 @@ class SearchOfCases final : public PropertySearch {
     std::optional<Objection> result_without_cases() {
         // A property of RapidCheck around simulate() would get the same report a hundred times.
         if (test_.is_inside_property && searches_.failed.contains(place_)) return Objection{};
-        const std::string& test = searches_.test.name;
         if (const auto folder = testing::folder_to_replay()) {
             const std::string name = folder->filename();
             if (name == "failure_of_" + shared_.name || !std::filesystem::is_directory(*folder))
                 return replay(scenarios::FailureFolder(*folder));
+            // Another search of the same test replays the folder, so this one passes.
             const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
             if (name == first || name.starts_with(first + ".")) return Objection{};
             if (!name.starts_with("failure_of_"))
                 return shared_.mistake("WHITEWATER_REPLAY: this test's folder is called " + first);
         }
         if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
-        if (test_.wanted_case.starts_with(test + "#")) return Objection{};
+        if (test_.wanted_case.starts_with(searches_.test.name + "#")) return Objection{};
         return shared_.skip("no case has run, because the one to reproduce is another test's");
     }
 

@@ -79,7 +79,7 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
     // A run that failed in a later step of the scenario did get far enough, even if it ended at an
     // earlier time. The other run may have waited long for its step to time out.
     const auto is_later_step = [&finding](const Finding& other) {
-        return finding.where.line != 0 && other.where.line > finding.where.line;
+        return finding.is_of_step() && other.where.line > finding.where.line;
     };
     return !run.findings.empty() && run.figures.ended < finding.at &&
            std::ranges::none_of(run.findings, is_later_step);

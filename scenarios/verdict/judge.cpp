@@ -176,7 +176,7 @@ Exemption exemption_for(const Finding& finding, const raft::JudgeRow& row) {
 
 // Turns the failure of a step into the finding that the step isn't applicable to this Raft.
 Finding as_inapplicable(Finding finding, std::string_view reason) {
-    if (finding.where.line != 0)
+    if (finding.is_of_step())
         finding.sentence = fmt::format("line {}: {}", finding.where.line, finding.sentence);
     finding.sentence = fmt::format("not applicable, because {}: {}", reason, finding.sentence);
     finding.verdict = Verdict::vacuous;

@@ -22,7 +22,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
 }
 
 std::optional<Diagnostic> error_for_property(const SavedVerdict& saved, const std::string& folder) {
-    if (!saved.is_of_property()) return std::nullopt;
+    if (!saved.finding.is_of_property()) return std::nullopt;
     return about(folder, "only its test has the property that failed; run " + saved.test_command);
 }
 

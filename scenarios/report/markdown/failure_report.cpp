@@ -246,8 +246,8 @@ class ReportText {
         constexpr std::size_t most_servers = 2;
         if (!is_outside_raft_log(run_) && !context_.origin.is_course_lab) return {};
         std::vector<NodeId> servers = worst().servers;
+        // The server that stopped the run is the one that got the last call.
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
-            // The server that stopped the run is the one that got the last call.
             servers = {run_.calls.back().node};
         if (servers.empty())
             for (const CallPart& part : run_.calls) servers.push_back(part.node);

@@ -58,14 +58,14 @@ class SmallDiagram {
     // Adds the event that caused the failure, labeled with `mark`. Its highlight is translucent, so
     // the text can be read in a light and in a dark theme.
     void add_cause(sim::Seq seq, const std::string& mark) {
-        const sim::Record& event = event_at(event_drawn_for(seq));
+        const sim::Record& event = event_drawn_for(seq);
         add(event, fmt::format("{}: {}", mark, words_of(event)));
         marked_ = event.seq;
     }
 
     // Adds the event if it is a message, a crash, a start, or a fault of the scenario.
     void add_if_message_or_fault(sim::Seq seq) {
-        const sim::Record& event = event_at(event_drawn_for(seq));
+        const sim::Record& event = event_drawn_for(seq);
         if (explain::ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
@@ -125,9 +125,9 @@ class SmallDiagram {
     const sim::Record& event_at(sim::Seq seq) const { return trace_.records[seq - 1]; }
 
     // Returns the event at which `seq` is drawn. For a send, that is the message's arrival or loss.
-    sim::Seq event_drawn_for(sim::Seq seq) const {
+    const sim::Record& event_drawn_for(sim::Seq seq) const {
         const auto end = message_ends_.find(seq);
-        return end == message_ends_.end() ? seq : end->second;
+        return event_at(end == message_ends_.end() ? seq : end->second);
     }
 
     // If the diagram has no room for another note, the fault's own note says that it ends.
@@ -164,12 +164,12 @@ class SmallDiagram {
     // Returns the label of an event. A reply to a client only says "done", so its arrow gets the
     // text of the client's result, which has the value.
     std::string words_of(const sim::Record& event) const {
-        if (event.kind == sim::Kind::deliver && last_votes_.contains(event.seq))
-            return fmt::format("{}, so {} leads", explain::diagram_words(formatter_, event),
-                               name_of(event.node));
+        std::string plain = explain::diagram_words(formatter_, event);
+        if (event.kind != sim::Kind::deliver) return plain;
+        if (last_votes_.contains(event.seq))
+            return plain + ", so " + name_of(event.node) + " leads";
         const auto answer = answers_.find(event.seq);
-        if (answer == answers_.end() || event.kind != sim::Kind::deliver)
-            return explain::diagram_words(formatter_, event);
+        if (answer == answers_.end()) return plain;
         sim::Record result = event_at(answer->second);
         result.a = 0;  // so that the label omits the log index
         const std::string words = formatter_.describe(result);

@@ -48,6 +48,14 @@ StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
                                                                             : StoryRank::milestone;
 }
 
+// The report has already stated a wrong decision, so the story points back to that.
+std::string marked_as_cause(const std::string& words, const explain::Explanation& story) {
+    if (story.is_decision)
+        return fmt::format("**{}**, above.{}{}", capitalized(heading_of(story)),
+                           words.empty() ? "" : " ", words);
+    return words.empty() ? "" : fmt::format("**Start here** (event {}): {}", story.cause, words);
+}
+
 }  // namespace
 
 std::string without_line_numbers(std::string text) {
@@ -94,11 +102,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         // The first event is the sentence's own. Events are numbered from 1.
         const sim::Seq event = sentence.events.front();
         std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
-        if (&sentence == cause && run.explanation.is_decision)
-            words = fmt::format("**{}**, above.{}{}", capitalized(heading_of(run.explanation)),
-                                words.empty() ? "" : " ", words);
-        else if (&sentence == cause && !words.empty())
-            words = fmt::format("**Start here** (event {}): {}", center, words);
+        if (&sentence == cause) words = marked_as_cause(words, run.explanation);
         if (words.empty()) continue;
         const StoryRank rank = is_outside_raft_log(run) ? rank_beyond_raft(event, run)
                                                         : story_rank(sentence, run.trace, above);

@@ -51,7 +51,7 @@ Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, con
 }
 
 bool is_about_steps(const Finding& finding) {
-    return finding.where.line != 0 || finding.verdict == Verdict::vacuous;
+    return finding.is_of_step() || finding.verdict == Verdict::vacuous;
 }
 
 FailurePattern within(const Scenario& scenario, const Finding& finding, FailurePattern pattern) {

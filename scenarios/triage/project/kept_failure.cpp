@@ -104,6 +104,12 @@ std::string mistake_in_needs(const KeptExample& example, const raft::guest::Adap
     return {};
 }
 
+std::vector<Diagnostic> mistakes_in_scenario(const Scenario& form, const RaftUnderTest& raft) {
+    if (auto errors = missing_features(form); !errors.empty()) return errors;
+    if (raft.accepts(form)) return option_mistakes(raft.adapter(), form);
+    return {{{form.source.file}, "this can't run, so remove it: " + raft.obstacle(form), ""}};
+}
+
 }  // namespace
 
 // Reads the folder of a saved failure, so that a test can try it again: its finding, its scenarios
@@ -186,16 +192,11 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
     for (const auto& [name, value] : project.options)
         if (const std::string mistake = option_mistake(adapter, name, value.text); !mistake.empty())
             return {value.mistake(mistake)};
-    const auto mistakes_of = [&](const Scenario& form) -> std::vector<Diagnostic> {
-        if (auto errors = missing_features(form); !errors.empty()) return errors;
-        if (raft.accepts(form)) return option_mistakes(adapter, form);
-        return {{{form.source.file}, "this can't run, so remove it: " + raft.obstacle(form), ""}};
-    };
     for (const ProjectValue& setting : project.settings) {
         // A setting can only be checked within a scenario.
         Scenario probe = parse("wait 1s", "").value();
         std::vector<Diagnostic> errors = override_setup(probe, {setting.text});
-        if (errors.empty()) errors = mistakes_of(probe);
+        if (errors.empty()) errors = mistakes_in_scenario(probe, raft);
         if (!errors.empty()) return {setting.mistake(errors.front().message)};
     }
     for (const KeptFailure& failure : kept)
@@ -203,7 +204,7 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
             // Such an example runs with its own old version, and is checked once that is open.
             if (!example.source.upgrade_from.empty() && !raft.has_old_version()) continue;
             for (const Scenario& form : example.forms)
-                if (auto errors = mistakes_of(form); !errors.empty()) return errors;
+                if (auto errors = mistakes_in_scenario(form, raft); !errors.empty()) return errors;
             if (const std::string mistake = mistake_in_needs(example, adapter); !mistake.empty())
                 return {example.written_needs.mistake(mistake)};
         }

@@ -112,11 +112,8 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     // one.
     const std::string_view rest = after(lines[0], " panicked at ");
     const bool is_quoted = rest.starts_with('\'');
-    std::string_view message;
-    if (is_quoted)
-        message = rest.substr(1, rest.rfind("', ") - 1);
-    else if (lines.size() > 1)
-        message = lines[1];
+    const std::string_view next_line = lines.size() > 1 ? lines[1] : "";
+    const std::string_view message = is_quoted ? rest.substr(1, rest.rfind("', ") - 1) : next_line;
     CrashReport crash{fmt::format("panic: {}", message)};
     // A quoted message may span several lines, and the file follows its closing quote.
     const auto end_of_quote = std::ranges::find_if(

@@ -92,6 +92,10 @@ struct Finding {
 
     // Returns what failed, for output: "election_safety", "await", "invariant:raft/core/log.cpp".
     std::string name() const;
+    // Returns true if a step of the scenario has failed, and no check of Whitewater.
+    bool is_of_step() const { return where.line != 0; }
+    // Returns true for a failure of a test's own property, which only that test can find again.
+    bool is_of_property() const { return kind.is(Variant::property_failed); }
     // Returns true if a file of this or an earlier release may have stored the finding as `word`.
     bool is_stored_as(const std::string& word) const;
 };

@@ -88,7 +88,7 @@ int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
                     std::optional<sim::Seq> event) {
     const int code = debug_failure(options, event);
     if (code != 0 || saved.folder.empty()) return code;
-    print_err("to learn whether the failure is gone, run {}\n", saved.saved.is_of_property()
+    print_err("to learn whether the failure is gone, run {}\n", saved.saved.finding.is_of_property()
                                                                     ? saved.saved.test_command
                                                                     : "replay without a debugger");
     return exit_code(scenarios::Verdict::undecided);

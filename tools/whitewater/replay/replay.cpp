@@ -50,8 +50,9 @@ class Replay {
     int run() {
         Scenario shown = options_.scenarios.front();
         RunResult result;
-        const bool is_shrunk = !failure_.saved.is_of_property() && choose_run(shown, result);
-        if (failure_.saved.is_of_property()) result = result_for_property(shown);
+        const bool is_shrunk =
+            !failure_.saved.finding.is_of_property() && choose_run(shown, result);
+        if (failure_.saved.finding.is_of_property()) result = result_for_property(shown);
         if (!host::is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
@@ -90,7 +91,8 @@ class Replay {
         if (shrunk_.trace_file != failure_.trace_file) shrunk_result = run_once(shrunk);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
-        if (!shrunk_result || !has_saved_failure(*shrunk_result) || failure_.saved.is_of_step()) {
+        if (!shrunk_result || !has_saved_failure(*shrunk_result) ||
+            failure_.saved.finding.is_of_step()) {
             result = run_once(shown);
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
@@ -114,7 +116,7 @@ class Replay {
 
     // Returns the command that repeats the run.
     std::string command_for(const Scenario& scenario, std::uint64_t seed) const {
-        if (failure_.saved.is_of_property()) return printable(failure_.saved.test_command);
+        if (failure_.saved.finding.is_of_property()) return printable(failure_.saved.test_command);
         if (failure_.is_trace)
             return campaign::command_to_replay(options_.simulation, failure_.trace_file);
         return campaign::command_to_run(options_.simulation, scenario.source.file, {seed, seed});
@@ -233,12 +235,12 @@ class Replay {
     // it gets no others, and neither does a trace or --original.
     void try_other_scenarios(Scenario& shown, RunResult& result) {
         bool has_evidence = gets_far_enough(result);
-        if (failure_.saved.is_of_step() || options_.scenarios.size() == 1) {
+        if (failure_.saved.finding.is_of_step() || options_.scenarios.size() == 1) {
             is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
             if (is_gone_) remark_ = "the failure is gone from this run\n";
             if (!has_evidence)
                 cannot_tell("the run ends too early to show whether the failure is gone");
-            else if (!is_gone_ && !failure_.saved.is_of_step())
+            else if (!is_gone_ && !failure_.saved.finding.is_of_step())
                 cannot_tell("this Raft's timing may just hide the failure; leave out --original");
             return;
         }
@@ -308,7 +310,7 @@ class Replay {
         RunFiles files(single_run);
         files.print_needed_faults();
         // Only the saved trace has the test's finding.
-        if (failure_.saved.is_of_property() && has_saved_failure(result))
+        if (failure_.saved.finding.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = host::read_file(failure_.trace_file))
                 files.keep({result.seed, 0}, std::move(*trace));
         RunResult printed = options_.digest.verbose ? result : without_verbose_details(result);
@@ -331,7 +333,7 @@ class Replay {
         else if (is_another && !failure_.saved.finding.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.finding.id);
         if (has_failed && options_.digest.verbose && !options_.explain &&
-            !failure_.saved.is_of_property())
+            !failure_.saved.finding.is_of_property())
             next_command_ = campaign::advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
