@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 

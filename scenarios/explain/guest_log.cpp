@@ -5,8 +5,8 @@
 
 #include <map>
 
+#include "scenarios/explain/events/file_words.hpp"
 #include "scenarios/explain/events/vocabulary.hpp"
-#include "scenarios/explain/file_words.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::explain {

@@ -8,7 +8,8 @@
 #include <set>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 
 namespace whitewater::explain {
 
@@ -265,18 +266,6 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
     std::ranges::stable_sort(
         story.sentences, [](const auto& a, const auto& b) { return a.events[0] < b.events[0]; });
     return story;
-}
-
-std::string observation_phrase(std::uint64_t position, std::string_view text,
-                               sim::Details details) {
-    const std::size_t space = text.find(' ');
-    std::string words = details.find(TraceDetail::progress)
-                            ? "progress up to"
-                            : fmt::format("\"{}\" at", text.substr(space + 1));
-    words += fmt::format(" position {} of '{}'", position, text.substr(0, space));
-    if (const auto subscriber = details.find(TraceDetail::subscriber))
-        words += fmt::format(", for subscriber {}", *subscriber);
-    return words;
 }
 
 }  // namespace whitewater::explain

@@ -14,7 +14,4 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
 // repeats its events, so none needs to be checked against the trace.
 Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected);
 
-// Describes an `observed` event, such as `"put x" at position 3 of 'revision'`.
-std::string observation_phrase(std::uint64_t position, std::string_view text, sim::Details details);
-
 }  // namespace whitewater::explain

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/export/text_buffer.hpp"
 #include "sim/base/text.hpp"

@@ -5,7 +5,7 @@
 
 #include "kv/store/command.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/trace/fault_events.hpp"
 

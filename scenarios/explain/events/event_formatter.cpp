@@ -7,9 +7,8 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 #include "scenarios/explain/events/vocabulary.hpp"
-#include "scenarios/explain/file_words.hpp"
-#include "scenarios/explain/own_state_story.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
@@ -42,6 +41,18 @@ std::string with_underscores(std::string_view name) {
 std::string entry_text(std::uint64_t index, std::uint64_t term) {
     if (term == 0) return fmt::format("entry {}", index);
     return fmt::format("entry {} (term {})", index, raft::Term{term});
+}
+
+std::string observation_phrase(std::uint64_t position, std::string_view text,
+                               sim::Details details) {
+    const std::size_t space = text.find(' ');
+    std::string words = details.find(TraceDetail::progress)
+                            ? "progress up to"
+                            : fmt::format("\"{}\" at", text.substr(space + 1));
+    words += fmt::format(" position {} of '{}'", position, text.substr(0, space));
+    if (const auto subscriber = details.find(TraceDetail::subscriber))
+        words += fmt::format(", for subscriber {}", *subscriber);
+    return words;
 }
 
 std::string word_or_number(const WordList* words, std::uint64_t value) {

@@ -30,6 +30,9 @@ std::string word_or_number(const sim::WordList* words, std::uint64_t value);
 // Returns "entry 4 (term 3)". A term of 0 is unknown.
 std::string entry_text(std::uint64_t index, std::uint64_t term);
 
+// Describes an `observed` event, such as `"put x" at position 3 of 'revision'`.
+std::string observation_phrase(std::uint64_t position, std::string_view text, sim::Details details);
+
 // A change of state in words: "n2 role" went from "candidate" to "leader".
 struct FactWords {
     std::string field;

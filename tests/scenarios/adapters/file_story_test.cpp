@@ -5,7 +5,7 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 #include "sim/disk/file_system/file_record.hpp"
 
 namespace whitewater::scenarios {

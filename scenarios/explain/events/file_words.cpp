@@ -1,5 +1,5 @@
 // Words file calls and their losses, and finds the sync that a lost change lacked.
-#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/events/file_words.hpp"
 
 #include <fmt/format.h>
 
