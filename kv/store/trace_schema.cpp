@@ -29,7 +29,6 @@
 #include "kv/store/trace_schema.hpp"
 
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "raft/interface/consensus.hpp"

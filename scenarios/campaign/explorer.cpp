@@ -6,7 +6,6 @@
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
 #include "scenarios/rafts/build/coverage.hpp"
-#include "scenarios/rafts/guest.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::campaign {

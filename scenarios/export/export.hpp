@@ -1,7 +1,6 @@
 // Converts traces to formats that other programs read.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 

@@ -9,7 +9,6 @@
 #include <set>
 #include <system_error>
 
-
 namespace whitewater::host {
 
 namespace fs = std::filesystem;

@@ -6,7 +6,6 @@
 
 #include "scenarios/host/library.hpp"
 #include "scenarios/host/notifier.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/trace.hpp"
 

@@ -10,7 +10,6 @@
 #include "scenarios/adapters/shared_object.hpp"
 #include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/host/notifier.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/rafts/deferred_object.hpp"

@@ -1,7 +1,6 @@
 // The file verdict.json: what a failure's folder remembers of its finding, options, and Raft.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 

@@ -1,7 +1,6 @@
 // The end of a run with `liveness calm`: without a fault, nothing should need a timer or a retry.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 

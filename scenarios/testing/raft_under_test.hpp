@@ -7,7 +7,6 @@
 #include <vector>
 #include <whitewater/detail/scenario_tests.hpp>
 
-#include "kv/cluster/cluster.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"

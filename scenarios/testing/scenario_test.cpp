@@ -16,7 +16,6 @@
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "scenarios/verdict/tally.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::testing {

@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "sim/base/ids.hpp"
-#include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/fault.hpp"
 #include "sim/interface/process.hpp"

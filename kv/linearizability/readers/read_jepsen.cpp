@@ -7,7 +7,6 @@
 
 #include "kv/linearizability/readers/formats.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
-#include "kv/linearizability/readers/records.hpp"
 #include "kv/linearizability/readers/times.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 

@@ -1,7 +1,6 @@
 // Decides which violations are harmless, and which follow from ones listed with `--known`.
 #include "raft/invariants/safety/ledger.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "raft/invariants/judge/table.hpp"

@@ -1,7 +1,6 @@
 // The table of checks: what each is called, what it means, and what evidence it needs.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>

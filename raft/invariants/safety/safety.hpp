@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "raft/core/configuration_log.hpp"
-#include "raft/interface/configuration.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/interface/observation.hpp"
 #include "raft/invariants/judge/traits.hpp"

@@ -1,7 +1,6 @@
 // The state of servers and messages that is needed to tell what a server should do next.
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <optional>
 #include <vector>

@@ -1,16 +1,13 @@
 // The options of a campaign: how to run its scenarios, and the Raft to test.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/campaign/options/seeds.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/rafts/guest.hpp"
 #include "scenarios/report/saved/saved_options.hpp"

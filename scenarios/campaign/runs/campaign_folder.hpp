@@ -14,7 +14,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <string>
 
 #include "scenarios/campaign/options/saved_verdict.hpp"

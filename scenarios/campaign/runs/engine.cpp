@@ -9,7 +9,6 @@
 #include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/host/stopwatch.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::campaign {
 

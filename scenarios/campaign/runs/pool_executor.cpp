@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "scenarios/campaign/runs/scenario_task.hpp"
-#include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::campaign {
 

@@ -16,7 +16,6 @@
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/text.hpp"
 
 namespace whitewater::campaign {
 

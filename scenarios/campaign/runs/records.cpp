@@ -2,7 +2,6 @@
 #include "scenarios/campaign/runs/records.hpp"
 
 #include <stdexcept>
-#include <utility>
 
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/language/quantity.hpp"

@@ -9,7 +9,6 @@
 #include "scenarios/campaign/plan/plan.hpp"
 #include "scenarios/campaign/runs/scenario_task.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::campaign {

@@ -12,7 +12,6 @@
 #include "scenarios/run/run.hpp"
 #include "scenarios/triage/causes/ingredients.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"

@@ -6,7 +6,6 @@
 #include "scenarios/campaign/runs/situations.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/report/calls/call_tap.hpp"
-#include "scenarios/run/run.hpp"
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/workers/pool.hpp"
 

@@ -11,7 +11,6 @@
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/host/stopwatch.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"

@@ -1,7 +1,6 @@
 // Chooses an example for each cause, and reads from its shrunk run what the failure needs.
 #include "scenarios/campaign/summarize/causes.hpp"
 
-#include <algorithm>
 #include <array>
 #include <map>
 #include <ranges>

@@ -8,8 +8,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "raft/invariants/safety/findings.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 

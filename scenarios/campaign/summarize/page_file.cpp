@@ -11,7 +11,6 @@
 #include "scenarios/campaign/pages/campaign_page.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/host/file_writer.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/run/observers/feature_watch.hpp"

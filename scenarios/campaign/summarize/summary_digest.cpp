@@ -4,12 +4,10 @@
 
 #include <algorithm>
 
-#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/campaign/plan/reproduction.hpp"
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
 

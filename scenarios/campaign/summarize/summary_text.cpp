@@ -4,7 +4,6 @@
 #include <set>
 
 #include "scenarios/campaign/summarize/summary.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "sim/base/text.hpp"

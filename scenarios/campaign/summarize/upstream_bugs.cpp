@@ -10,7 +10,6 @@
 
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/host/library.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"

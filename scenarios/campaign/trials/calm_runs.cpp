@@ -13,7 +13,6 @@
 #include <ranges>
 #include <set>
 
-#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/campaign/trials/trials.hpp"
 #include "scenarios/host/stopwatch.hpp"
 #include "scenarios/run/calm_check.hpp"

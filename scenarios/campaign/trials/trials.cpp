@@ -13,7 +13,6 @@
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::campaign {

@@ -1,8 +1,6 @@
 // Runs a project's `build`, so that a command tests exactly what that has produced.
 #pragma once
 
-#include <optional>
-
 #include "scenarios/host/notifier.hpp"
 #include "scenarios/triage/project/project.hpp"
 

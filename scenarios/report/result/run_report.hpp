@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"

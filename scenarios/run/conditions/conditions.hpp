@@ -12,7 +12,6 @@
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/workload.hpp"
 #include "scenarios/language/condition.hpp"
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/run/conditions/message_counts.hpp"
 #include "scenarios/run/faults/chaos_run.hpp"
 #include "scenarios/run/faults/injector.hpp"

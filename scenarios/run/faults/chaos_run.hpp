@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/run/faults/injector.hpp"
 #include "sim/chaos/injector.hpp"

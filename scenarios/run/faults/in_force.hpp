@@ -3,7 +3,6 @@
 
 #include <map>
 #include <string>
-#include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/run/setup/selection.hpp"
 
 namespace whitewater::scenarios {

@@ -1,15 +1,12 @@
 // The liveness phase of a run: once all faults are repaired, the cluster must recover in time.
 #pragma once
 
-#include <array>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/run/liveness/recovery_clients.hpp"
 #include "scenarios/run/liveness/recovery_limit.hpp"

@@ -8,7 +8,6 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
-#include "kv/linearizability/checker.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/setup/run_options.hpp"
 #include "scenarios/verdict/exemption.hpp"

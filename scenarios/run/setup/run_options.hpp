@@ -1,13 +1,11 @@
 // The options of a run, and the limits that end one which would never end or use up the memory.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "kv/linearizability/checker.hpp"

@@ -3,7 +3,6 @@
 // The world knows which packets it has lost, so it needs no acknowledgements. The trace has one
 // event for sending a write, and one for its arrival or the failure of its stream. Each retry meets
 // the faults with the write's own label, so it can't pass a hold.
-#include <algorithm>
 
 #include "sim/world/world_state.hpp"
 

@@ -9,7 +9,6 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "tools/analysis/histories/judge_history.hpp"
 

@@ -9,7 +9,6 @@
 
 #include "kv/linearizability/readers/log_builder.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
-#include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/importers/server_logs/log_file.hpp"

@@ -12,7 +12,6 @@
 #include "scenarios/host/input.hpp"
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/host/shell.hpp"
-#include "scenarios/rafts/build/builder.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "sim/base/hash.hpp"

@@ -6,7 +6,6 @@
 //     outside                            that of the failure's folder, or else our own
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "tools/whitewater/options/command_options.hpp"

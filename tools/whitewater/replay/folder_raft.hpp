@@ -4,8 +4,6 @@
 // is a bundled release or the project's Raft, or if the command line names it, too.
 #pragma once
 
-#include <vector>
-
 #include "tools/whitewater/replay/to_shrink.hpp"
 
 namespace whitewater::tools {

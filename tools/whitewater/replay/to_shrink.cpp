@@ -1,7 +1,6 @@
 // Reads traces and scenarios, and tries their seeds.
 #include "tools/whitewater/replay/to_shrink.hpp"
 
-
 #include <algorithm>
 #include <filesystem>
 

@@ -7,7 +7,6 @@
 #include "scenarios/campaign/options/saved_verdict.hpp"
 #include "scenarios/campaign/options/seeds.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/run/run.hpp"
 #include "scenarios/shrink/shrinker.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/options/command_options.hpp"

@@ -2,7 +2,6 @@
 // show that, because other timing may only move the failure to another seed.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "scenarios/triage/suspect.hpp"

@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/campaign/options/simulation_options.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/report/result/replay_report.hpp"
 #include "scenarios/report/result/run_report.hpp"

@@ -1,7 +1,6 @@
 // A campaign without a folder: runs one scenario after the other, and prints the results.
 #pragma once
 
-#include "scenarios/campaign/options/simulation_options.hpp"
 #include "tools/whitewater/options/command_options.hpp"
 
 namespace whitewater::tools {

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "scenarios/campaign/summarize/digest.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"

@@ -11,7 +11,6 @@
 #include "scenarios/campaign/summarize/summary.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/outputs.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "scenarios/campaign/summarize/digest.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved_explanation.hpp"

@@ -7,7 +7,6 @@
 #include <string>
 
 #include "scenarios/host/stopwatch.hpp"
-#include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

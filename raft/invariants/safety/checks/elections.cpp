@@ -1,5 +1,4 @@
 // Checks elections: each term has one leader, and a quorum has voted for it.
-#include <algorithm>
 
 #include "raft/invariants/safety/checks/subjects.hpp"
 

@@ -5,9 +5,7 @@
 
 #include <algorithm>
 
-#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/campaign/plan/reproduction.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/summary/digest_forms.hpp"
 

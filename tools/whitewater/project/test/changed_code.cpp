@@ -1,14 +1,11 @@
 // Compares sources with diff(1), and finds the end of a function by counting brackets.
 #include "tools/whitewater/project/test/changed_code.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdio>
 
 #include "scenarios/campaign/versions/project_copy.hpp"
 #include "scenarios/host/shell.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -14,7 +14,6 @@
 #include "scenarios/host/outputs.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
-#include "scenarios/verdict/tally.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -12,7 +12,6 @@
 #include "scenarios/campaign/summarize/causes.hpp"
 #include "scenarios/campaign/summarize/digest.hpp"
 #include "scenarios/campaign/summarize/upstream_bugs.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/triage/known_causes.hpp"
 #include "scenarios/verdict/findings/findings.hpp"

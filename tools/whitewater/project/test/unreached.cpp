@@ -11,7 +11,6 @@
 #include "scenarios/campaign/versions/project_copy.hpp"
 #include "scenarios/host/files.hpp"
 #include "scenarios/host/folders.hpp"
-#include "scenarios/host/text_lines.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "scenarios/host/notifier.hpp"
-#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 
