@@ -37,14 +37,15 @@ Result<void> ResumableSearch::run(const workers::WorkerTask& task, Observer obse
     pipeline_.listener().on_search(plan_, plan_.at(progress_.runs).seed, folder_.path());
     pipeline_.write_page();
     since_page_ = {};
-    CampaignRequest request{{{0, progress_.runs, plan_.size() - 1}},
-                            task,
-                            [this](const RunId& run) { return runs_.scenario(run); },
-                            [this](const RunId& run, const ScenarioAnswer& answer) {
-                                return take(run, answer) ? AfterRun::run : AfterRun::nothing;
-                            },
-                            [this](const Activity&) { report_progress(); },
-                            [this](RunId position) { return plan_.at(position.seed); }};
+    CampaignRequest request{.work = {{.first = progress_.runs, .last = plan_.size() - 1}},
+                            .task = task,
+                            .scenario_of = [this](const RunId& run) { return runs_.scenario(run); },
+                            .take =
+                                [this](const RunId& run, const ScenarioAnswer& answer) {
+                                    return take(run, answer) ? AfterRun::run : AfterRun::nothing;
+                                },
+                            .show_progress = [this](const Activity&) { report_progress(); },
+                            .run_of = [this](RunId position) { return plan_.at(position.seed); }};
     request.reach = runs_.reach;
     request.is_listed_bug = [this](const scenarios::FailedRun& failed) {
         return pipeline_.classifier().listed_bugs().fits(failed.pattern);

@@ -57,13 +57,20 @@ ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario,
                                   scenarios::SeparationScope reach) {
     const auto attempt = [&](const scenarios::RunOptions& attempt_options) {
         ScenarioAnswer answer = answer_of(outcome);
-        answer.ingredients =
-            recover_lost_findings(scenario, attempt_options,
-                                  {0, scenario.setup.seed, options.is_interrupted}, answer.result);
+        answer.ingredients = recover_lost_findings(
+            scenario, attempt_options,
+            {.seed = scenario.setup.seed, .should_stop = options.is_interrupted}, answer.result);
         ignore_known(answer.result, attempt_options.known);
         return answer;
     };
     return run_and_separate_failures(attempt, run_options(options), reach);
+}
+
+bool needs_confirmation(const ScenarioAnswer& answer, const CampaignRequest& campaign) {
+    const bool has_only_listed_bugs =
+        !answer.failures.empty() && std::ranges::all_of(answer.failures, campaign.is_listed_bug);
+    return !answer.result.findings.empty() && !is_inconclusive(answer.result) &&
+           !has_only_listed_bugs;
 }
 
 // Removes the failures that are only advice, unless the run's worst finding belongs to them. They
@@ -135,16 +142,13 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
         result.raft = options.raft().name;
-        const bool has_only_listed_bugs =
-            !answer.failures.empty() &&
-            std::ranges::all_of(answer.failures, campaign.is_listed_bug);
-        if (!result.findings.empty() && !is_inconclusive(result) && !has_only_listed_bugs) {
+        if (needs_confirmation(answer, campaign)) {
             const std::string& id = result.findings[0].id;
             // A run that was the first in its process can't depend on earlier runs.
             if (!outcome->is_alone && !confirmed.contains({run.scenario, id}))
-                confirm_in_new_process({campaign.scenario_of(run)},
-                                       {run_options(options), options.twice},
-                                       {0, run.seed, options.is_interrupted}, result);
+                confirm_in_new_process(
+                    {campaign.scenario_of(run)}, {run_options(options), options.twice},
+                    {.seed = run.seed, .should_stop = options.is_interrupted}, result);
             // The confirmation may have put another finding first.
             confirmed.emplace(run.scenario, result.findings[0].id);
         }

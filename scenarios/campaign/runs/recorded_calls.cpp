@@ -39,10 +39,12 @@ class CallPartWriter {
 
     void add(const CallPart& part) {
         const Bytes bytes = serialized(part);
-        const std::size_t end = sizeof size_ + size_ + bytes.size();
+        const std::size_t start = sizeof size_ + size_;
+        const std::size_t end = start + bytes.size();
         if (end > room_.size()) grow_to(std::max(2 * end, first_room));
-        std::ranges::copy(bytes, room_.data() + end - bytes.size());
-        store_le(size_ += bytes.size(), room_.data());
+        std::ranges::copy(bytes, room_.data() + start);
+        size_ += bytes.size();
+        store_le(size_, room_.data());  // last, so that the header never counts half a part
     }
 
   private:
@@ -118,7 +120,8 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
         return task_of(only_scenario,
                        {.options = options, .is_recorded = true, .on_call = on_call})(assignment);
     };
-    const workers::Assignment assignment{0, run.scenario.setup.seed, host::is_grace_over};
+    const workers::Assignment assignment{.seed = run.scenario.setup.seed,
+                                         .should_stop = host::is_grace_over};
     workers::Outcome outcome = workers::outcome_alone(task, assignment);
     const auto was_stopped = [&] {
         return host::is_interrupted() && was_interrupted(answer_of(outcome).result);

@@ -135,8 +135,8 @@ SituationId SituationMeter::situation_at(const sim::Record& delivery) const {
     return digits.number();
 }
 
-// Compares the situations after all runs with those after a half, a quarter, and an eighth.
-
+// Leaves in `situations` only those that no run with a lower RunId has reached, and notes this run
+// as the first with each of them.
 void SituationGrowth::add_run(const scenarios::RunId& run,
                               std::optional<std::set<SituationId>>& situations) {
     if (!situations) {

@@ -18,6 +18,8 @@ constexpr std::chrono::milliseconds time_for_experiments{800};
 // take another second, such as while a JVM starts.
 struct ExperimentsEnded {};
 
+// Runs the experiments in order, and returns the results of those that end in time.
+// REQUIRES: there is at least one.
 std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& experiments,
                                              const scenarios::Scenario& scenario,
                                              const scenarios::RunOptions& options) {
@@ -28,7 +30,7 @@ std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& 
     // The "seeds" that the pool counts are the indices of the experiments.
     const workers::WorkerTask task = [&](const workers::Assignment& assignment) {
         return to_bytes(simulate(scenario, {options_for(assignment.seed)},
-                                 {0, options.seed, assignment.should_stop}));
+                                 {.seed = options.seed, .should_stop = assignment.should_stop}));
     };
     const auto deadline = std::chrono::steady_clock::now() + time_for_experiments;
     const auto end_if_late = [deadline] {
@@ -38,13 +40,13 @@ std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& 
     };
     std::vector<scenarios::RunResult> results;
     try {
-        workers::Pool pool({{0, 0, count - 1}}, task,
+        workers::Pool pool({{.first = 0, .last = count - 1}}, task,
                            {.batch = count, .is_interrupted = end_if_late});
         while (const std::optional<workers::Outcome> outcome = pool.next()) {
             scenarios::RunResult result = answer_of(*outcome).result;
             if (outcome->death)
                 recover_lost_findings(scenario, options_for(outcome->seed),
-                                      {0, options.seed, end_if_late}, result);
+                                      {.seed = options.seed, .should_stop = end_if_late}, result);
             results.push_back(std::move(result));
         }
     } catch (const ExperimentsEnded&) {

@@ -110,7 +110,7 @@ using raft::guest::CallWatcher;
 SideBySideAdapter* current_side_by_side = nullptr;
 
 // Returns the server's status. The watcher records it in the version's VersionAnswer.
-ww_status status_of(const raft::guest::Adapter& adapter, void* server, CallWatcher& watcher) {
+ww_status poll_status(const raft::guest::Adapter& adapter, void* server, CallWatcher& watcher) {
     ww_status status{};
     status.struct_size = sizeof status;
     if (server == nullptr) return status;
@@ -267,7 +267,7 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
         event.now_us = server.clock_us;
         base_.adapter.functions().step(server.base, &event);
         const std::uint64_t deadline =
-            status_of(base_.adapter, server.base, *server.base_watcher).next_tick_us;
+            poll_status(base_.adapter, server.base, *server.base_watcher).next_tick_us;
         const bool has_acted = !call_.base.is_empty();  // its watcher fills in `call_.base`
         const bool has_later_tick = deadline > server.clock_us;
         if (!is_forgiven || has_acted || !has_later_tick) return;
@@ -280,23 +280,23 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
 // both versions crash alike, the crash of the changed one is passed on.
 void SideBySideAdapter::call(Server& server, const std::function<void()>& change,
                              const std::function<void()>& base) {
-    const Turn turn = current_turn_ = turn_();
+    current_turn_ = turn_();
     std::exception_ptr crash_of_change;
     // With `only_base`, this call has killed the worker in an earlier attempt, so the changed
     // version must not get it again.
-    if (turn == Turn::only_base)
+    if (current_turn_ == Turn::only_base)
         call_.change.actions = {"crash: the process ends"};
     else
         crash_of_change = call_catching_crash(change, call_.change);
-    // The result of status_of() isn't needed, because the watcher writes it to `call_`.
-    if (turn != Turn::only_base && !crash_of_change)
-        status_of(change_.adapter, server.change, *server.change_watcher);
+    // Polling lets the watcher write the status to `call_`.
+    if (current_turn_ != Turn::only_base && !crash_of_change)
+        poll_status(change_.adapter, server.change, *server.change_watcher);
     // The old version gets the state that the changed one got in this call. If the changed one
     // didn't ask for a state, the versions differ anyway.
     server.base_watcher->latest_state = std::exchange(server.change_watcher->latest_state, {});
     server.base_watcher->failed_calls = std::exchange(server.change_watcher->failed_calls, 0);
-    if (!call_catching_crash(base, call_.base))
-        status_of(base_.adapter, server.base, *server.base_watcher);
+    const std::exception_ptr crash_of_base = call_catching_crash(base, call_.base);
+    if (!crash_of_base) poll_status(base_.adapter, server.base, *server.base_watcher);
 
     // An answer has a status only if that has changed, so compare the latest one of each version.
     if (!call_.change.status.empty()) server.change_status = call_.change.status;
@@ -399,7 +399,8 @@ class SideBySideRun {
         const workers::WorkerTask task = [&](const workers::Assignment& assignment) {
             return answer(lenient_from, assignment);
         };
-        const workers::Assignment assignment{0, scenario_.setup.seed, host::is_grace_over};
+        const workers::Assignment assignment{.seed = scenario_.setup.seed,
+                                             .should_stop = host::is_grace_over};
         fatal_call_ = 0;  // none, because calls count from 1
         workers::Outcome outcome = workers::outcome_alone(task, assignment);
         if (outcome.death) {
@@ -463,13 +464,14 @@ std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& sc
     // Each server of the comparison runs the change and the base, so none can run an old version.
     if (mixes_versions(scenario)) return std::nullopt;
     SideBySideRun run(scenario, options);
-    const auto exact = run.find(UINT64_MAX);
+    const auto exact = run.find(/*lenient_from=*/UINT64_MAX);
     if (!exact) return std::nullopt;
     // A run goes on after its failure. A finding from a search's log has no time.
     const Time failure = failed.findings.empty() ? Time{} : earliest_finding(failed).at;
     const auto is_too_late = [failure](Time time) { return failure != Time{} && time > failure; };
-    if (is_too_late(exact->time)) return FirstDifference{0, "none before the failure\n", ""};
-    const auto later = exact->is_tick ? run.find(exact->call) : std::nullopt;
+    if (is_too_late(exact->time))
+        return FirstDifference{.lines = "none before the failure\n", .sentence = ""};
+    const auto later = exact->is_tick ? run.find(/*lenient_from=*/exact->call) : std::nullopt;
     return later && !is_too_late(later->time) ? later->difference : exact->difference;
 }
 

@@ -36,13 +36,12 @@ std::string FolderNames::reserve(const FailedRun& failed, const std::string& ste
         const Result<SavedVerdict> saved = read_verdict(folder);
         return context_.options.is_resumed && saved && saved->finding.id == failed.finding.id;
     };
-    for (int number = 1; !stem.empty(); ++number) {
+    if (stem.empty()) return {};
+    for (int number = 1;; ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
-        if ((!folder.has(".") || is_of_same_failure(folder)) &&
-            taken_folders_.insert(folder.path()).second)
-            return folder.path();
+        const bool is_free = !folder.has(".") || is_of_same_failure(folder);
+        if (is_free && taken_folders_.insert(folder.path()).second) return folder.path();
     }
-    return {};
 }
 
 }  // namespace whitewater::campaign

@@ -98,6 +98,8 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
     return shrinker.shrink(scenario, scenarios::beginning_of);
 }
 
+// Saves and announces the first short scenario of a shrink that began with a long one, so that the
+// user can read it while shrinking goes on.
 void WorkerFolderWriter::announce_if_short(const FailureFolder& folder, const Shrunk& best) {
     constexpr std::size_t most_steps = 20;
     const std::size_t steps = best.scenario.steps.size();
@@ -183,7 +185,7 @@ Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
     const std::vector<scenarios::Scenario> alone{scenario};
     workers::outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
-                           {0, scenario.setup.seed, host::is_grace_over});
+                           {.seed = scenario.setup.seed, .should_stop = host::is_grace_over});
     is_cut_short_ |= host::is_grace_over();
 }
 

@@ -45,6 +45,26 @@ std::array<RunList, 2> unexpected_and_expected(const RunList& runs, const Summar
     return lists;
 }
 
+// Returns the failed runs, sorted by how well each would serve as the example of its cause.
+RunList best_examples_first(const Summary& summary, const scenarios::FailureClassifier& classifier,
+                            ExamplePreference prefer) {
+    const auto rank = [&](const FailedRun* run) {
+        const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
+                              FailureFolder(run->folder).has(".");
+        // Each shard has saved its own first run with this ID. Prefer the first of all, so that
+        // `merge` names the example that a single machine would.
+        const bool is_first = is_saved && summary.is_first(*run);
+        // The smallest rank is the best, hence the negations. The run's ID breaks ties.
+        return std::tuple(run->is_later(), !classifier.blames_upgrade(*run), !is_first, !is_saved,
+                          urgency_of(run->finding), run->pattern.events, run->run);
+    };
+    std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
+    for (const FailedRun* run : summary.failed_runs()) ranked.emplace(rank(run), run);
+    RunList runs;
+    for (const auto& [run_rank, run] : ranked) runs.push_back(run);
+    return runs;
+}
+
 // Names the expected bugs for which an example wasn't shrunk, and says how to shrink it anyway.
 void add_expected_bugs(const FoundCause& found, const Summary& summary, ListedFailure& entry) {
     if (found.folder.has(failure_files::shrunk)) return;
@@ -72,26 +92,12 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     return std::nullopt;
 }
 
-// Groups the failed runs by cause. group_by_cause() takes the earliest run of a group as its
-// example, so the runs are first sorted from the best example to the worst. It asks for an
-// example's shrunk run to learn which faults and features the cause needs.
+// Groups the failed runs by cause. group_by_cause() takes the first run of a group as its example,
+// and asks for that one's shrunk run to learn which faults and features the cause needs.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
                                   const scenarios::FailureClassifier& classifier,
                                   ExamplePreference prefer) {
-    scenarios::RunList runs = summary.failed_runs();
-    const auto rank = [&](const FailedRun* run) {
-        const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
-                              FailureFolder(run->folder).has(".");
-        // Each shard has saved its own first run with this ID. Prefer the first of all, so that
-        // `merge` names the example that a single machine would.
-        const bool is_first = is_saved && summary.is_first(*run);
-        // The smallest rank is the best, hence the negations. The run's ID breaks ties.
-        return std::tuple(run->is_later(), !classifier.blames_upgrade(*run), !is_first, !is_saved,
-                          urgency_of(run->finding), run->pattern.events, run->run);
-    };
-    std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
-    for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
-    for (const auto& [run_rank, run] : ranked) runs.push_back(run);
+    const RunList runs = best_examples_first(summary, classifier, prefer);
 
     std::map<const FailedRun*, FailureFolder> folders;
     const auto shrink = [&](const FailedRun& run) {
@@ -149,8 +155,6 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
     return entries;
 }
 
-// Finds the IDs and the worst harm that came after each entry's failures.
-
 namespace {
 
 // Returns the most urgent of the later failures if it is a harm, and worse than `own`; else null.
@@ -165,6 +169,8 @@ const FailedRun* worse_harm_in(const RunList& later, const scenarios::Finding& o
 
 }  // namespace
 
+// Adds to each entry the IDs and the worst harm that came after its failures in the same runs.
+// REQUIRES: `groups[i]` has the failed runs of `entries[i]`.
 void add_later_failures(const std::vector<RunList>& groups, std::vector<ListedFailure>& entries) {
     std::map<const FailedRun*, std::string> folders;  // of each later failure's entry
     for (std::size_t i = 0; i < groups.size(); ++i)

@@ -175,11 +175,18 @@ void add_findings(const Digest& digest, CampaignPage& page) {
         // After a comparison with a base, the label replaces the kind, unless the failure is new.
         const bool is_unattributed = failure.status == ListedFailure::Status::unattributed;
         const bool is_compared = is_unattributed || failure.status == ListedFailure::Status::old;
-        page.findings.push_back({failure.needs_attention() ? kind_on_page(failure.finding) : known,
-                                 failure.finding.id, failure.finding.sentence, failure.runs,
-                                 failure.example_words(), failure.command, failure.folder,
-                                 title_of(failure) + later_harm_text(failure), facts,
-                                 is_compared ? label_of(failure) : "", failure.runs_as_far});
+        page.findings.push_back(
+            {.kind = failure.needs_attention() ? kind_on_page(failure.finding) : known,
+             .id = failure.finding.id,
+             .sentence = failure.finding.sentence,
+             .runs = failure.runs,
+             .example = failure.example_words(),
+             .command = failure.command,
+             .folder = failure.folder,
+             .title = title_of(failure) + later_harm_text(failure),
+             .facts = facts,
+             .label = is_compared ? label_of(failure) : "",
+             .runs_as_far = failure.runs_as_far});
     }
     for (const ListedRemark& remark : digest.advice)
         page.findings.push_back({advice, remark.id, remark.sentence, remark.runs,

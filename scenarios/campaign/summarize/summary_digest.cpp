@@ -28,6 +28,14 @@ bool is_same_rule(const std::string& id, const std::string& other) {
     return id == other || (check && scenarios::finding_kind(other).is(*check));
 }
 
+void add_advice_on_same_rule(const scenarios::Tally& tally, ListedFailure& failure) {
+    for (const auto& advice : tally.advice) {
+        const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
+        if (is_same(failure.finding.id) || std::ranges::any_of(failure.other_ids, is_same))
+            failure.advice.push_back(advice.first);
+    }
+}
+
 // Returns the summary's entry for `word`, a value of --known. Its sentence says what the tolerated
 // failure has led to, since those findings were excused with it.
 ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::string& word) {
@@ -187,12 +195,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
     std::vector<ListedFailure> entries = failures_of_runs();
     if (stage == Stage::ended)
         for (const ListedFailure& problem : problems()) add_to_its_entry(problem, entries);
-    for (ListedFailure& failure : entries)
-        for (const auto& advice : total_.advice) {
-            const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
-            if (is_same(failure.finding.id) || std::ranges::any_of(failure.other_ids, is_same))
-                failure.advice.push_back(advice.first);
-        }
+    for (ListedFailure& failure : entries) add_advice_on_same_rule(total_, failure);
     for (ListedFailure& failure : entries)
         if (!failure.is_of_bug_list && failure.resembles.empty())
             failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);

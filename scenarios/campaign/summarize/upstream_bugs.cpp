@@ -136,6 +136,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
 
 namespace {
 
+// REQUIRES: the sighting has an example.
 const scenarios::FailedRun& worst_example_of(const scenarios::BugSighting& sighting) {
     const auto is_worse = [](const auto& first, const auto& second) {
         return urgency_of(first.second.finding) < urgency_of(second.second.finding);

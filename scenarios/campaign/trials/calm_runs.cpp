@@ -91,7 +91,7 @@ class CalmComparison {
     // Otherwise, drops each option's value with which it does so. Say that an option delays each
     // save by a quarter of a heartbeat. It would hide other delays, and blame a fix that waits for
     // one more save.
-    bool fit_to_base() {
+    bool try_to_fit_swarm_to_base() {
         if (!allows_calm_scenarios(swarm_)) return false;
         for (const auto& [name, values] : swarm_.options)
             for (std::size_t i = 1; i < values.size(); ++i)
@@ -108,7 +108,7 @@ class CalmComparison {
         for (std::size_t i = 0; i < results.size(); ++i)
             for (const auto& [name, value] : pilots_[i + 1])
                 if (waits_for_timer(results[i])) std::erase(swarm_.options[name], value);
-        excused_base_.end_workers();  // they have the former swarm
+        base_trials_.end_workers();  // they have the former swarm
         return true;
     }
 
@@ -120,7 +120,7 @@ class CalmComparison {
             std::vector<Trial> trials;
             for (; trials.size() < batch && runs < count; ++runs)
                 trials.push_back(
-                    {.run = {first_seed + runs, 0}, .most_events = most_events_of_calm_run});
+                    {.run = {.seed = first_seed + runs}, .most_events = most_events_of_calm_run});
             const std::vector<RunResult> results = change_.run(trials);
             for (const auto& [trial, result] : std::views::zip(trials, results))
                 add(trial.run, result);
@@ -149,14 +149,16 @@ class CalmComparison {
             options_, [this] { show_progress_(done_); }};
     }
 
-    CalmExample& example_for(const scenarios::RunId& run) {
+    CalmExample& ensure_example(const scenarios::RunId& run) {
         return found_.examples.try_emplace(run.seed, CalmExample{scenario_of(run)}).first->second;
     }
 
+    // Makes each finding of the change's run a suspect. A delay that is marked as known needs no
+    // comparison, so its first run becomes an example at once.
     void add(const scenarios::RunId& run, const RunResult& result) {
         events_ += result.figures.records;
         for (const std::string& word : result.known_words())
-            if (is_calm_id(word) && shown_ids_.insert(word).second) example_for(run);
+            if (is_calm_id(word) && shown_ids_.insert(word).second) ensure_example(run);
         for (const scenarios::Finding& finding : result.findings)
             if (!gravity_of(finding).empty())
                 suspects_.push_back({.run = run,
@@ -183,7 +185,7 @@ class CalmComparison {
             const bool counts = suspect->attribution == is_new ||
                                 (suspect->attribution == unattributed && !is_calm_id(suspect->id));
             if (counts && shown_ids_.insert(suspect->id).second)
-                example_for(suspect->run).suspects.push_back(*suspect);
+                ensure_example(suspect->run).suspects.push_back(*suspect);
         }
     }
 
@@ -193,8 +195,8 @@ class CalmComparison {
     std::vector<scenarios::OptionValues> pilots_ = std::vector<scenarios::OptionValues>(1);
     const std::function<void(double)>& show_progress_;
     Trials change_ = trials_with(options_.guest);
-    Trials excused_base_ = trials_with(options_.base);
-    UnexcusedBase base_{excused_base_};
+    Trials base_trials_ = trials_with(options_.base);
+    UnexcusedBase base_{base_trials_};
     std::list<Suspect> suspects_;
     std::set<std::string> shown_ids_;  // that have an example
     CalmRuns found_;
@@ -207,7 +209,7 @@ class CalmComparison {
 CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress) {
     CalmComparison comparison(search, show_progress);
-    if (!comparison.fit_to_base())
+    if (!comparison.try_to_fit_swarm_to_base())
         return {.summary = "calm runs: none, because slow timers don't suit this Raft"};
     return comparison.run(search.plan().seeds->first, count);
 }

@@ -25,7 +25,8 @@ using scenarios::Trial;
 
 namespace {
 
-// Fits a scenario of a changed Raft to the version before it, which may lack options and features.
+// The drop_ functions fit a scenario of a changed Raft to the version before it, which may lack
+// options and features.
 //
 // A change adds learners, and a run with a learner loses a write. The base runs that scenario
 // without learners. If it loses writes, too, the bug is old. If not, it came with the feature.
@@ -146,8 +147,8 @@ Bytes Trials::answer(const workers::Assignment& assignment) const {
     Reader reader(assignment.input);
     const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(reader));
     if (!why_cannot_run(version_->raft(), scenario).empty()) return to_bytes(ScenarioAnswer());
-    ScenarioAnswer answer =
-        simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop});
+    ScenarioAnswer answer = simulate(
+        scenario, {options}, {.seed = scenario.setup.seed, .should_stop = assignment.should_stop});
     // Without `add n4`, the base waits for n4 in vain. That doesn't excuse a change that does so.
     if (lacks_steps) std::erase_if(answer.result.findings, scenarios::is_about_steps);
     return to_bytes(answer);
@@ -158,7 +159,7 @@ Bytes Trials::answer(const workers::Assignment& assignment) const {
 // forked before it was chosen. The pool's "seeds" are indices into `trials`.
 std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     if (trials.empty() || options_.is_interrupted()) return {};
-    const std::vector<workers::SeedRange> work{{0, 0, trials.size() - 1}};
+    const std::vector<workers::SeedRange> work{{.first = 0, .last = trials.size() - 1}};
     const workers::PoolOptions pool_options{
         .jobs = options_.jobs,
         .is_interrupted = options_.is_interrupted,
@@ -175,8 +176,9 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
         if (outcome->death) {
             has_lost_worker_ = true;
             const auto [scenario, options, lacks_steps] = prepare(trials[outcome->seed]);
-            recover_lost_findings(scenario, options,
-                                  {0, scenario.setup.seed, options_.is_interrupted}, result);
+            recover_lost_findings(
+                scenario, options,
+                {.seed = scenario.setup.seed, .should_stop = options_.is_interrupted}, result);
             ignore_known(result, options.known);
         }
         result.standard_error.clear();
@@ -185,8 +187,6 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     }
     return results;
 }
-
-// Chooses the Raft and the budget for each variant.
 
 WorkerVariants::WorkerVariants(Setup setup, Listener& listener)
     : setup_(std::move(setup)), listener_(listener) {}

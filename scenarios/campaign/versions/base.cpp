@@ -316,7 +316,7 @@ class BaseOpener {
         base_project->file = copy.folder() / scenarios::project_file;
         const RaftSource raft = raft_of(*base_project);
         if (raft.is_empty()) return about(own_file, "it names no Raft");
-        if (const auto error = shares_code_with(raft)) return *error;
+        if (const auto error = error_if_not_its_own(raft)) return *error;
         // open_library() can fall back to other adapters if the base's own doesn't fit.
         const bool is_built_library = is_library_ && rafts::names_library(raft.file) &&
                                       !(raft.checkout + raft.version).empty();
@@ -411,7 +411,7 @@ class BaseOpener {
 
     // Returns an error if the base's shared object is the very file of the change, or if nothing
     // would build it.
-    std::optional<Diagnostic> shares_code_with(const RaftSource& raft) const {
+    std::optional<Diagnostic> error_if_not_its_own(const RaftSource& raft) const {
         std::error_code ignored;
         if (is_library_ || change_.file.empty()) return std::nullopt;
         if (fs::equivalent(raft.file, change_.file, ignored))

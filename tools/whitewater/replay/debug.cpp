@@ -108,9 +108,10 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
     const std::optional<std::size_t> stop = call_to_stop_at(recorded, event);
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
-    // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
-    // may have left no event.
-    if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
+    // The event that the call is said to lead to. It is 0 for a fatal call, which may have left
+    // none.
+    sim::Seq effect = event.value_or(0);
+    if (!event && !is_last_call_to_blame(recorded)) effect = recorded.explanation.cause;
 
     sim::Trace trace;  // CallTap needs one
     scenarios::RunOptions options_here = campaign::run_options(options.simulation);
@@ -118,7 +119,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     std::size_t calls_seen = 0;
     const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
         if (calls_seen++ != stop) return;  // without a `stop`, the run never pauses
-        announce_stop(recorded, call, *event);
+        announce_stop(recorded, call, effect);
         stop_for_debugger(options.simulation.raft());
     });
     const scenarios::RunResult result = run_here(scenario, options_here);

@@ -230,20 +230,24 @@ class Replay {
                           : matched_decisions_text(trace, last, executor_.record(scenario)));
     }
 
+    // Decides whether the failure is gone, if its only run no longer has it. `has_evidence` says
+    // whether that run got as far as the failure.
+    void judge_by_original_alone(bool has_evidence) {
+        is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
+        if (is_gone_) remark_ = "the failure is gone from this run\n";
+        if (!has_evidence)
+            cannot_tell("the run ends too early to show whether the failure is gone");
+        else if (!is_gone_ && !failure_.saved.finding.is_of_step())
+            cannot_tell("this Raft's timing may just hide the failure; leave out --original");
+    }
+
     // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
     // the failure, it replaces `shown` and `result`. A failed step fits only its original run, so
     // it gets no others, and neither does a trace or --original.
     void try_other_scenarios(Scenario& shown, RunResult& result) {
         bool has_evidence = gets_far_enough(result);
-        if (failure_.saved.finding.is_of_step() || options_.scenarios.size() == 1) {
-            is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
-            if (is_gone_) remark_ = "the failure is gone from this run\n";
-            if (!has_evidence)
-                cannot_tell("the run ends too early to show whether the failure is gone");
-            else if (!is_gone_ && !failure_.saved.finding.is_of_step())
-                cannot_tell("this Raft's timing may just hide the failure; leave out --original");
-            return;
-        }
+        if (failure_.saved.finding.is_of_step() || options_.scenarios.size() == 1)
+            return judge_by_original_alone(has_evidence);
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
         for (std::uint64_t seed = 1; seed <= other_seeds_to_try; ++seed)
             forms.emplace_back(options_.scenarios.back()).setup.seed = seed;

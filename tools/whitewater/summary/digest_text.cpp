@@ -56,6 +56,7 @@ class DigestText {
         const bool has_old = !old_failures.empty();
         for (const campaign::ListedFailure& failure : failures) {
             // Single lines follow each other without a gap, so they share the column of the label.
+            // A failure that needs attention, but doesn't fail, has the long label "inconclusive".
             const bool is_wide = failure.needs_attention() ? !failure.fails() : has_old;
             label_width_ = is_wide ? long_label_width : short_label_width;
             if (failure.needs_attention() || !is_brief())

@@ -59,6 +59,15 @@ std::string count_text(const Log& log, Ignored::Kind kind) {
     return "";
 }
 
+// Turns a line of `doubt.readings`, such as "--field key=NAME", into words for a shell.
+std::string option_for_reading(std::string_view line, const Omission& doubt) {
+    const std::size_t space = std::min(line.find(' '), line.size());
+    std::string value(line.substr(std::min(space + 1, line.size())));
+    if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
+        value.replace(name + 1, std::strlen("NAME"), doubt.name);
+    return std::string(line.substr(0, space)) + (value.empty() ? "" : " " + shell_word(value));
+}
+
 // Returns true if the option leaves every answer in the history, and on its key. `group` and
 // --exact split keys, and `outcome`, `fail`, and `info` drop answers.
 bool keeps_evidence(std::string_view option) {
@@ -117,12 +126,7 @@ std::vector<std::string> commands_to_settle(const analysis::HistoryResult& resul
     std::string ignoring_all = command;
     for (const Omission& doubt : result.doubts) {
         for (const std::string_view line : lines_of(doubt.readings)) {
-            const std::size_t space = std::min(line.find(' '), line.size());
-            std::string value(line.substr(std::min(space + 1, line.size())));
-            if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
-                value.replace(name + 1, std::strlen("NAME"), doubt.name);
-            const std::string longer = fmt::format("{} {}{}", command, line.substr(0, space),
-                                                   value.empty() ? "" : " " + shell_word(value));
+            const std::string longer = command + " " + option_for_reading(line, doubt);
             if (std::ranges::contains(commands, longer)) continue;
             commands.insert(keeps_evidence(line) ? commands.begin() + safe_count++ : commands.end(),
                             longer);

@@ -35,7 +35,7 @@ struct ShrunkExample {
 
 // Opens the project's Raft as `shrink --project` does, and returns the folder's scenario. The
 // folder may be from anybody's machine, so the adapter that it names must not run.
-Result<scenarios::Scenario> prepare(const std::string& folder, CommandOptions& options) {
+Result<scenarios::Scenario> open_for_shrinking(const std::string& folder, CommandOptions& options) {
     Parsed parsed;
     parsed.files = {folder};
     parsed.options.try_emplace("project");
@@ -53,9 +53,11 @@ Result<scenarios::Scenario> prepare(const std::string& folder, CommandOptions& o
     return runnable.front();
 }
 
+// Shrinks the folder's failure with the project's Raft, for at most `time_to_shrink`. Fails if the
+// run no longer begins to fail with a symptom of `cause`.
 Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCause& cause) {
     CommandOptions command;
-    const Result<scenarios::Scenario> scenario = prepare(folder, command);
+    const Result<scenarios::Scenario> scenario = open_for_shrinking(folder, command);
     if (!scenario) return scenario.errors();
     const campaign::SimulationOptions& options = command.simulation;
     host::catch_interrupts();
@@ -132,8 +134,6 @@ PortableFiles files_of_known_bug(const KeptExample& example, const KeepRequest& 
     files[scenarios::known_bug_file] = known_bug_text(without_circumstances(cause));
     return files;
 }
-
-// Takes the scenarios and the cause of a failure, and as much of its verdict as a replay needs.
 
 namespace {
 

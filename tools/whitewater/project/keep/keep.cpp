@@ -55,6 +55,14 @@ KeptCopy copy_of(const KeptExample& example, const std::vector<KeptFailure>& kep
     return {};
 }
 
+// Returns the requested folder in `parent`, which may exist, or else an unused one.
+std::string home_for_new_example(const KeptExample& example, const KeepRequest& request,
+                                 const std::string& parent) {
+    if (!request.name.empty()) return parent + "/" + request.name;
+    const std::string usual = folder_named_after(example.finding, parent);
+    return first_unused_path(usual, usual + "-");
+}
+
 // Returns the text as a TOML string. JSON's escapes work, as long as characters beyond ASCII stay
 // unescaped. Only DEL needs an escape that JSON doesn't add.
 std::string toml_text(const std::string& text) {
@@ -155,14 +163,10 @@ Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
     remove_unfinished(parent);
     const KeptCopy copy = copy_of(*example, *kept_failures);
-    const std::string usual = folder_named_after(example->finding, parent);
-    std::string home;  // the folder of the kept failure that gets this example
-    if (copy.failure != nullptr)
-        home = copy.failure->folder;
-    else if (request.name.empty())
-        home = first_unused_path(usual, usual + "-");
-    else
-        home = parent + "/" + request.name;
+    // The folder of the kept failure that gets this example.
+    const std::string home = copy.failure != nullptr
+                                 ? copy.failure->folder
+                                 : home_for_new_example(*example, request, parent);
     const auto earlier = std::ranges::find(*kept_failures, home, &scenarios::KeptFailure::folder);
     const bool is_known = earlier != kept_failures->end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();

@@ -128,6 +128,8 @@ std::uint64_t last_line_of_function(const std::vector<std::string>& code, std::u
     return code.size();
 }
 
+// Returns true if the function has a new line, or has lost some. A gap right before its first line
+// lies outside of it.
 bool touches(const ChangedFile& file, const rafts::CoveredFunction& function) {
     const std::uint64_t last = last_line_of_function(file.code, function.line);
     const auto has_line_from = [last](const std::set<std::uint64_t>& lines, std::uint64_t first) {

@@ -39,6 +39,7 @@ class TestPlanner {
   public:
     TestPlanner(TestPlan& plan, Parsed parsed) : plan_(plan), parsed_(std::move(parsed)) {}
 
+    // Runs the steps in order, up to the first that finds mistakes, and returns those.
     Mistakes read() {
         for (const auto step : {&TestPlanner::read_options, &TestPlanner::read_profile,
                                 &TestPlanner::read_kept_and_baseline, &TestPlanner::read_known_bugs,
@@ -87,7 +88,7 @@ class TestPlanner {
         std::vector<std::string_view> names;
         for (const auto& [name, profile] : profiles) {
             names.push_back(name);
-            use(profile);  // only for its mistakes; the last call below replaces the values
+            set_seeds_and_time(profile);  // only for its mistakes; the last call below wins
         }
         if (!profiles.contains(chosen))
             errors_.push_back(
@@ -96,7 +97,11 @@ class TestPlanner {
                                   fmt::join(names, ", "), scenarios::did_you_mean(chosen, names))));
         if (!errors_.empty()) return;
 
-        Project::Profile profile = profiles[chosen];
+        choose_versions(profiles[chosen]);
+        set_seeds_and_time(with_effective_seeds(profiles[chosen], default_profile));
+    }
+
+    void choose_versions(Project::Profile profile) {
         // The versions that whitewater.toml names are those of that file's Raft, and not of one
         // from the command line.
         if (!uses_raft_of_project(parsed_)) profile.base = profile.upgrade_from = {};
@@ -104,6 +109,12 @@ class TestPlanner {
         old_version_ = given_or("upgrade-from", profile.upgrade_from);
         if (old_version_.text == campaign::no_base) old_version_ = {};
         options_.upgrade_from = old_version_.text;
+    }
+
+    // Returns the profile with the seeds and the time that apply: those of the command line, else
+    // its own, else those of the default profile.
+    Project::Profile with_effective_seeds(Project::Profile profile,
+                                          const Project::Profile& default_profile) const {
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
         // would keep the profile's seeds, and not search fresh ones.
@@ -113,12 +124,12 @@ class TestPlanner {
             profile = {default_profile.seeds, default_profile.search, profile.scenario_seeds};
         // If the command line names scenarios, there is no search, so --seeds is meant for them.
         if (!plan_.searches) profile.scenario_seeds = given_or("seeds", profile.scenario_seeds);
-        use(profile);
+        return profile;
     }
 
     // Sets the test's seeds and time from a profile, and notes its mistakes. A search with a time,
     // but without seeds, gets fresh ones.
-    void use(const Project::Profile& profile) {
+    void set_seeds_and_time(const Project::Profile& profile) {
         const auto seeds_in = [this](const ProjectValue& value) {
             return value ? checked(campaign::parse_seeds("", value.text), value) : std::nullopt;
         };
@@ -148,6 +159,7 @@ class TestPlanner {
                  plan_.scenarios);
     }
 
+    // Moves the result's value to `target`, or else its errors to `errors_`.
     template <class T, class Target>
     void take(Result<T> result, Target& target) {
         if (result) target = std::move(result.value());
@@ -268,6 +280,8 @@ class TestPlanner {
         if (plan_.searches) note_sources(parsed_, options_);
     }
 
+    // Opens the example's old version, once for each name, and checks the example against it. A
+    // version that can't be opened is no mistake, and goes to `why_missing_`.
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
         // The change, its base, its build for coverage, and --upgrade-from need a place, too.
         constexpr std::size_t most_versions = adapters::most_open_pipes - 4;

@@ -24,8 +24,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// The summary's entries for the failures that `whitewater keep` has saved: known, gone, or back.
-
+// Returns the entry for a failure that `whitewater keep` has saved: known, gone, or back.
+// REQUIRES: it has a [[known]] entry, or has failed again.
 campaign::ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
     const scenarios::KeptFailure& kept = *status.kept;
     campaign::ListedFailure entry{.status = campaign::ListedFailure::Status::is_new,
@@ -148,33 +148,41 @@ void compare_advice(const TestPlan& plan, const Baseline& now, campaign::Digest&
     digest.notes.insert_range(digest.notes.begin(), lines);
 }
 
+// Returns the next step for the first failure that needs one: to remove the entry of one that is
+// gone or, with --verbose, to fix or accept a new one.
+std::string step_after_test(const TestPlan& plan,
+                            const std::vector<campaign::ListedFailure>& failures,
+                            scenarios::Verdict verdict) {
+    for (const campaign::ListedFailure& failure : failures) {
+        if (failure.folder.empty()) continue;
+        // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
+        if (plan.digest.verbose && failure.status == Status::is_new &&
+            failure.finding.verdict != scenarios::Verdict::usage)
+            return campaign::next_step(
+                "fix it, or mark it as known",
+                "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
+        if (failure.status == Status::gone && verdict == scenarios::Verdict::passed)
+            return fmt::format(
+                "next, if you have fixed it, remove the [[known]] entry for {}; keep its folder\n",
+                printable(failure.folder));
+    }
+    return {};
+}
+
 // Turns a campaign's summary into that of a test: each remaining failure is new, and the totals
-// count failures by their status. The next step is about the first failure that needs one: to
-// remove the entry of one that is gone or, with --verbose, to fix or accept a new one.
+// count failures by their status.
 void conclude_test(const TestPlan& plan, campaign::Digest& digest) {
-    std::map<Status, int> counts;
-    std::string step;
     // An interruption is no failure to list. The verdict line mentions it.
     std::erase_if(digest.failures, [](const campaign::ListedFailure& failure) {
         return failure.finding.verdict == scenarios::Verdict::interrupted;
     });
     for (campaign::ListedFailure& failure : digest.failures)
         if (failure.status == Status::found) failure.status = Status::is_new;
-    for (const campaign::ListedFailure& failure : campaign::once_for_each_run(digest.failures)) {
+    const auto failures = campaign::once_for_each_run(digest.failures);
+    digest.next += step_after_test(plan, failures, digest.verdict);
+    std::map<Status, int> counts;
+    for (const campaign::ListedFailure& failure : failures)
         if (!failure.sums_up_others()) ++counts[failure.status];
-        if (!step.empty() || failure.folder.empty()) continue;
-        // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
-        if (plan.digest.verbose && failure.status == Status::is_new &&
-            failure.finding.verdict != scenarios::Verdict::usage)
-            step = campaign::next_step(
-                "fix it, or mark it as known",
-                "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
-        if (failure.status == Status::gone && digest.verdict == scenarios::Verdict::passed)
-            step = fmt::format(
-                "next, if you have fixed it, remove the [[known]] entry for {}; keep its folder\n",
-                printable(failure.folder));
-    }
-    digest.next += step;
     digest.title = title_of_test(plan);
     const std::string compared =
         plan.options.base == nullptr && counts[Status::unattributed] + counts[Status::old] == 0

@@ -359,7 +359,7 @@ void TestRuns::count_calm(const campaign::CalmExample& example) {
         take(std::move(record), answer.result);
         return campaign::AfterRun::nothing;
     };
-    run_files(files, run.scenario, {{0, seed, seed}}, take_result);
+    run_files(files, run.scenario, {{.first = seed, .last = seed}}, take_result);
 }
 
 // A known bug that is fixed must lose its entry, or that would later excuse its return. This needs
