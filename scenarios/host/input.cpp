@@ -121,6 +121,7 @@ Result<Bytes> read_input(const std::string& name) {
     const OpenFile named(name == "-" ? nullptr : std::fopen(name.c_str(), "rb"), std::fclose);
     std::FILE* const file = name == "-" ? stdin : named.get();
     Bytes bytes;
+    // Read only the first block, because binary data needs no more to be rejected.
     if (const auto done = read_blocks(file, name, 0, bytes); !done) return done.errors();
     // A log may follow a block of zeros, but /dev/zero has none.
     const bool is_hole = size != 0 && size <= max_input_bytes && after_zeros(bytes).empty();

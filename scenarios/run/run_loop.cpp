@@ -182,7 +182,8 @@ sim::Horizon RunLoop::horizon(Time end) const {
     if (end <= world.now() || options_.watch) return {};
     sim::Horizon horizon = limits_.horizon(world);
     horizon.time = end;
-    horizon.steps = std::min(horizon.steps, (world.steps() | (steps_between_looks - 1)) + 1);
+    const std::uint64_t next_look = (world.steps() / steps_between_looks + 1) * steps_between_looks;
+    horizon.steps = std::min(horizon.steps, next_look);
     if (options_.abort) horizon.steps = std::min(horizon.steps, options_.abort->steps);
     if (const raft::Violation* broken = cluster_.first_property()) {
         horizon.time = std::min(end, broken->at + aftermath);
@@ -298,7 +299,7 @@ void RunLoop::check_liveness() {
 
 void RunLoop::check_calm() {
     if (!failures().empty()) return;
-    const auto pause = [this] {
+    const auto outlasts_pause = [this] {
         const Time end = cluster_.world().now() + CalmCheck::pause;
         while (!is_finished()) {
             if (cluster_.world().now() >= end) return true;
@@ -308,7 +309,7 @@ void RunLoop::check_calm() {
     };
     steps_.stop_everything();
     CalmCheck check(scenario_, steps_, cluster_);
-    if (pause() && check.check_rest() && pause()) check.check_service();
+    if (outlasts_pause() && check.check_rest() && outlasts_pause()) check.check_service();
     reports_.append_range(check.findings);
     reports_.append_range(check.exemptions);
 }
@@ -325,7 +326,8 @@ void RunLoop::look_for_known_stall() {
     if (stall && judge_.knows(*stall)) report(*stall);
 }
 
-// Returns what is missing at the deadline.
+// Runs the clients of the liveness phase until the cluster has recovered, the run ends, or
+// `is_needless` returns true. If the deadline comes first, it returns what is missing.
 std::optional<Finding> RunLoop::await_recovery(const std::function<bool()>& is_needless) {
     cluster_.note_failures([this] { phase_->start_clients(); });
     std::optional<Finding> stall;
@@ -345,7 +347,7 @@ std::optional<Finding> RunLoop::await_recovery(const std::function<bool()>& is_n
     return std::nullopt;
 }
 
-// Returns false if the run has ended before the check.
+// Advances the world until the check is over. Returns false if the run has ended before that.
 bool RunLoop::await(ServiceCheck& check) {
     for (bool is_over = false; !is_finished();) {
         cluster_.note_failures([&] { is_over = check.advance(); });
@@ -357,12 +359,15 @@ bool RunLoop::await(ServiceCheck& check) {
     return false;
 }
 
+// Runs the check, and reports what it finds. If the judge excuses a finding, the check may resume.
+// Returns true if it has reached its end without a failure that counts.
 bool RunLoop::passes(ServiceCheck& check) {
-    const std::size_t before = failures().size();
+    const std::size_t failures_before = failures().size();
     bool is_complete = await(check);
     while (check.failure) {
         report(*std::exchange(check.failure, std::nullopt));
-        is_complete = failures().size() == before && check.resume() && await(check);
+        const bool is_excused = failures().size() == failures_before;
+        is_complete = is_excused && check.resume() && await(check);
     }
     reports_.append_range(check.exemptions);
     return is_complete;

@@ -34,11 +34,12 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const std::string verdict = name_of(first->verdict);
     // A line that names a check knows any other failure only by its verdict.
     const std::string name = wanted && !first->kind.check ? verdict : first->name();
-    if (wanted ? name == must.property : first->id == must.property || verdict == must.property)
-        return MustResult::expected;
-    const bool is_allowed = std::ranges::contains(must.alternatives, name) ||
-                            (!wanted && std::ranges::contains(must.alternatives, verdict));
-    return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
+    const bool is_expected =
+        wanted ? name == must.property : first->id == must.property || verdict == must.property;
+    if (is_expected) return MustResult::expected;
+    const bool is_alternative = std::ranges::contains(must.alternatives, name) ||
+                                (!wanted && std::ranges::contains(must.alternatives, verdict));
+    return is_alternative ? MustResult::inconclusive : MustResult::unexpected;
 }
 
 bool was_interrupted(const RunResult& result) {

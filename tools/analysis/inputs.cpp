@@ -212,9 +212,9 @@ bool seem_of_one_run(const std::vector<TraceOrHistory>& recordings) {
         if (!log->has_times) return false;
         const linearizability::Logged& first = log->operations.front();
         const auto& names = log->process_names;
-        if (!clients.insert(names.empty() ? std::to_string(first.process) : names.begin()->second)
-                 .second)
-            return false;
+        const std::string client =
+            names.empty() ? std::to_string(first.process) : names.begin()->second;
+        if (!clients.insert(client).second) return false;
         std::int64_t& last = spans.emplace(first.call_time, first.call_time)->second;
         for (const linearizability::Logged& operation : log->operations) {
             if (operation.process != first.process) return false;
@@ -350,10 +350,8 @@ class InputsReader {
             return inputs_.errors.push_back(about(file, "the file contains no operations"));
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
         if (!format_ && importers::is_server_log(as_text(bytes), options_.renamings)) {
-            if (const auto added =
-                    importers::add_server_log(as_text(bytes), file, inputs_.logs, options_);
-                !added)
-                inputs_.errors.append_range(added.errors());
+            is_ok_else_report(
+                importers::add_server_log(as_text(bytes), file, inputs_.logs, options_));
             // Keep the text, because try_groups() may read the log again.
             return logs_.push_back({as_text(inputs_.texts.emplace_back(std::move(bytes))), file});
         }
@@ -363,6 +361,11 @@ class InputsReader {
             if (only_resembles_history(as_text(bytes)))
                 return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         }
+        add_history(std::move(bytes), file);
+    }
+
+    // Reads a history at once, unless other files may belong to it.
+    void add_history(Bytes bytes, const std::string& file) {
         // A history refers to its text without copying it, so `inputs_` must own the bytes.
         const NamedText text{as_text(inputs_.texts.emplace_back(std::move(bytes))), file};
         all_histories_.push_back(text);

@@ -10,6 +10,7 @@ namespace whitewater::raft {
 
 namespace {
 
+// `hazards_` knows each violation by its position, written as a number. "" stands for none.
 std::optional<std::size_t> position_named(const std::string& name) {
     return name.empty() ? std::nullopt : std::optional<std::size_t>(std::stoul(name));
 }
@@ -26,6 +27,7 @@ void Causes::add(const Violation& violation, const ObservedCluster& cluster) {
     }
     if (!added.cause) added.cause = wrong_configuration_behind(added, cluster);
     if (!added.cause) added.cause = wrong_snapshot_behind(violation, cluster);
+    // Wrong configurations and snapshots are linked by the two stricter rules above.
     if (const AtRisk stake = stake_of(violation);
         stake != AtRisk::everything && stake != AtRisk::snapshot)
         hazards_.note(violation, std::to_string(violations_.size()), cluster);
@@ -45,17 +47,17 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
         if (hazard.gravity != Gravity::hazard || stake_of(hazard) != AtRisk::everything) continue;
         if (!can_lead_to(hazard.check, effect.violation.check)) continue;
         if (hazard.involved.empty() || effect.violation.involved.empty()) continue;
+        const NodeId culprit = hazard.involved.front();
         const std::vector<EntryId>& entries = effect.violation.entries;
+        const std::vector<NodeId>& involved = effect.violation.involved;
         const bool is_same_term =
             effect.term == earlier.term || (!entries.empty() && entries[0].term == earlier.term);
-        const bool is_still_in_use = effect.violation.involved[0] == hazard.involved[0] &&
-                                     effect.configuration == earlier.configuration;
-        const std::vector<NodeId>& involved = effect.violation.involved;
-        const bool has_part =
-            std::ranges::contains(involved, hazard.involved[0]) ||
-            cluster.servers[hazard.involved[0].value].elected_in >= earlier.term ||
-            hazard.check == Check::entries_from_winner;
-        if ((is_same_term && has_part) || is_still_in_use) return position;
+        const bool culprit_has_part = std::ranges::contains(involved, culprit) ||
+                                      cluster.servers[culprit.value].elected_in >= earlier.term ||
+                                      hazard.check == Check::entries_from_winner;
+        const bool is_still_in_use =
+            involved.front() == culprit && effect.configuration == earlier.configuration;
+        if ((is_same_term && culprit_has_part) || is_still_in_use) return position;
     }
     return std::nullopt;
 }

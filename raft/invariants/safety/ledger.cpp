@@ -44,6 +44,8 @@ std::optional<Excuse> Ledger::excuse_for(Check check, Facts facts) const {
     return row->ruling == Ruling::lawful ? std::nullopt : std::optional(row->reason);
 }
 
+// Each piece of advice is wanted only once, so this remembers that it was asked about it. A failure
+// that finds no room is counted here, because it never reaches add().
 bool Ledger::wants(Check check, Excuse excuse) {
     const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
     if (!findings.fails(gravity))
@@ -77,9 +79,9 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     findings.excuse_consequences(first_excusable_event, [&](const Violation& recorded) {
         // A known early vote request is the same mistake, and no consequence. So it still counts
         // after a broken property.
-        const std::string request = known_early_vote_request(recorded, findings, cluster);
-        return is_after_harm || !request.empty() ? request
-                                                 : known_hazards_.cause_of(recorded, cluster);
+        std::string request = known_early_vote_request(recorded, findings, cluster);
+        if (!request.empty() || is_after_harm) return request;
+        return known_hazards_.cause_of(recorded, cluster);
     });
 }
 

@@ -134,7 +134,8 @@ fs::path BuildCache::begin_entry() {
 fs::path BuildCache::end_entry(const std::string& name) const {
     std::error_code problem = write_error_;
     if (!problem && !find(name)) fs::rename(build_folder_, folder_ / name, problem);
-    if (!find(name)) throw std::system_error(problem);  // unless another build has added this entry
+    // A failure to rename doesn't matter if another build has added this entry.
+    if (!find(name)) throw std::system_error(problem);
     remove_unused();
     return folder_ / name;
 }

@@ -189,14 +189,13 @@ class EachMember final : public ServiceCheck {
         task.timeout = limit_.usual() / attempts_in_usual_limit;
         task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
         task.has_long_pauses = true;
-        task.done = [this](const kv::OperationResult& result) { take(result); };
+        task.done = [this](const kv::OperationResult& result) { note_outcome(result); };
         is_open_ = true;
         cluster_.submit(client_ordinal(cluster_.clients().lowest()), std::move(task));
     }
 
-    // Notes the outcome of a request. A refusal counts as an answer, and only a timeout is
-    // repeated.
-    void take(const kv::OperationResult& result) {
+    // A refusal counts as an answer, and only a timeout is repeated.
+    void note_outcome(const kv::OperationResult& result) {
         is_open_ = false;
         misses_ = result.ending == kv::OperationResult::Ending::timed_out ? misses_ + 1 : 0;
         if (misses_ > 0) return;

@@ -72,9 +72,10 @@ StepDemand demand_of(const Finding& finding, const Step* step) {
     if (condition == nullptr) return progress;
     const StepDemand demand = std::visit(DemandOfTest{}, condition->test);
     if (!finding.kind.is(Family::never)) return demand;
+    // `never` wants the opposite of its test, but a count of messages is a limit either way.
     if (demand == progress) return absence;
-    return demand == absence && !std::holds_alternative<MessageCount>(condition->test) ? progress
-                                                                                       : demand;
+    const bool counts_messages = std::holds_alternative<MessageCount>(condition->test);
+    return demand == absence && !counts_messages ? progress : demand;
 }
 
 // Returns the kinds of messages between servers that the faults of the scenario must hit.

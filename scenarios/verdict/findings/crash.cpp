@@ -91,11 +91,13 @@ std::optional<CrashReport> go_panic(RemainingLines lines) {
     const std::vector<std::string> names = functions_in(frames);
     CrashReport crash{std::string(lines[0]), first_own_function(names), {old_go_place(names)}};
     crash.frames = frames;
-    for (; i < lines.size(); crash.length = ++i) {
+    // The report ends before the first line that belongs to no goroutine's stack.
+    for (; i < lines.size(); ++i) {
         const bool is_function = i + 1 < lines.size() && lines[i + 1].starts_with('\t');
         if (!is_function && !lines[i].empty() &&
             !starts_with_any(lines[i], {"\t", "goroutine ", "..."}))
             break;
+        crash.length = i + 1;
     }
     return crash;
 }
@@ -277,6 +279,7 @@ std::string_view last_line_of(std::string_view text) {
 
 std::string function_in(std::string_view signature) {
     constexpr std::string_view anonymous = "(anonymous namespace)";
+    // The first parenthesis opens the parameters, unless it belongs to such a namespace.
     while (before(signature, "(").size() == signature.find(anonymous))
         signature = after(signature, anonymous);
     std::string_view name = before(signature, "(");

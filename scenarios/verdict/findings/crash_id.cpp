@@ -25,46 +25,57 @@ bool is_in_word(char c) {
     return is_digit(c) || (in_lower_case(c) >= 'a' && in_lower_case(c) <= 'z') || !is_ascii(c);
 }
 
+// REQUIRES: `words` has a space before and after each word.
 bool is_one_of(std::string_view words, const std::string& word) {
     return words.contains(" " + word + " ");
 }
 
 // Returns the length of the data that the text starts with, or 0: a value in braces, or in quotes
-// with an escape.
+// with an escape. REQUIRES: the text isn't empty.
 std::size_t leading_data_length(std::string_view text) {
     if (text[0] == '"' || text[0] == '\'') {
         std::size_t end = 1;
         while (end < text.size() && text[end] != text[0]) end += text[end] == '\\' ? 2U : 1U;
-        return !text.substr(0, end).contains('\\') ? 0 : end + 1;
+        return text.substr(0, end).contains('\\') ? end + 1 : 0;
     }
+    if (text[0] != '{') return 0;
     std::size_t depth = 0;
-    for (std::size_t i = 0; text[0] == '{' && i < text.size(); ++i) {
+    for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] == '{') ++depth;
         if (text[i] == '}' && --depth == 0) return i + 1;
     }
     return 0;
 }
 
-// Splits the text into words and numbers. A comparison is a word, too.
-std::vector<std::string> words_of(std::string_view text) {
+struct ReasonToken {
+    std::string_view word;  // empty if the token stands for none
+    std::size_t length = 0;
+};
+
+// Returns the word, the sign, the data, or else the character that the text starts with.
+// REQUIRES: the text isn't empty.
+ReasonToken first_token_of(std::string_view text) {
     // The first match wins, so longer signs come first. Arrows are listed without a word, or their
     // ">" would count as a comparison.
     constexpr std::pair<std::string_view, const char*> signs[] = {
         {"->", ""},   {"=>", ""},   {"<=", "le"}, {">=", "ge"},
         {"==", "eq"}, {"!=", "ne"}, {"<", "lt"},  {">", "gt"}};
+    std::size_t length = 0;
+    while (length < text.size() && is_in_word(text[length])) ++length;
+    if (length > 0) return {text.substr(0, length), length};
+    for (const auto& [sign, word] : signs)
+        if (text.starts_with(sign)) return {word, sign.size()};
+    // Data such as "{index: 7}" differs from seed to seed, so it gives no word.
+    return {"", std::clamp<std::size_t>(leading_data_length(text), 1, text.size())};
+}
+
+// Splits the text into words and numbers. A comparison is a word, too.
+std::vector<std::string> words_of(std::string_view text) {
     std::vector<std::string> words;
     while (!text.empty()) {
-        std::size_t size = 0;
-        while (size < text.size() && is_in_word(text[size])) ++size;
-        if (size > 0) words.emplace_back(text.substr(0, size));
-        for (const auto& [sign, word] : signs) {
-            if (size > 0 || !text.starts_with(sign)) continue;
-            if (*word != '\0') words.emplace_back(word);
-            size = sign.size();
-        }
-        // Skip data such as "{index: 7}", which differs from seed to seed, or else one character.
-        if (size == 0) size = leading_data_length(text);
-        text.remove_prefix(std::clamp<std::size_t>(size, 1, text.size()));
+        const auto [word, length] = first_token_of(text);
+        if (!word.empty()) words.emplace_back(word);
+        text.remove_prefix(length);
     }
     return words;
 }
@@ -191,7 +202,7 @@ CrashPlace first_own_function(const std::vector<std::string>& frames) {
     // receiver may be in lowercase, but has the form "(*raftLog)".
     const bool is_class = !outer.empty() && (outer.back()[0] != in_lower_case(outer.back()[0]) ||
                                              has_any(*own, {"(*"}));
-    return {name, "", is_class ? outer.back() : ""};
+    return {.name = name, .owner = is_class ? outer.back() : ""};
 }
 
 std::string exit_path_in(const std::vector<std::string>& frames) {

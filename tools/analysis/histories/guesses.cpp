@@ -66,6 +66,7 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
     return *std::ranges::max_element(cells, {}, likeness);
 }
 
+// Notes a doubt in the log if the verdict changes when the cells of its table keep their spaces.
 void try_spaces(Log& log, const LogVerdict& verdict, const HistoryOptions& options) {
     const std::vector<TrimmedCell> cells = trimmed_cells(log);
     if (cells.empty()) return;
@@ -83,6 +84,8 @@ void try_spaces(Log& log, const LogVerdict& verdict, const HistoryOptions& optio
                cell.with_spaces.line);
 }
 
+// Notes a doubt in the log if its violation has a read of a text that may stand for a missing key,
+// and the verdict changes when all such reads find nothing.
 void try_missing_key(Log& log, const LogVerdict& verdict, const HistoryOptions& options) {
     const auto read = std::ranges::find_if(verdict.core, [&](std::size_t i) {
         return is_read_operation(log.operations[i].f) &&
@@ -226,6 +229,29 @@ bool may_have_spellings(Log& log) {
     return forms_of_words == both_forms || forms_of_numbers == both_forms;
 }
 
+// The ways in which a log spells its keys and values, by meaning, such as "value 7".
+struct Spellings {
+    std::map<std::string, Datum> first;
+    std::map<std::string, Datum> second;  // only of the meanings that have another one
+};
+
+Spellings spellings_in(Log& log) {
+    Spellings spellings;
+    change_all(log, [&](const Datum& value, const std::string& role) {
+        // Skip the value of --init, which has no line: `--init 0` may also mean "0". Skip names of
+        // operations, so that the :w of a transaction isn't merged with a value "w".
+        if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
+        const auto& [meaning, known] =
+            *spellings.first.try_emplace(role + canonical_spelling(value), value).first;
+        const bool differs = value.kind != known.kind || value.text != known.text;
+        // Two strings, such as "7" and "07", are certainly different values.
+        if (differs && !(is_string(value, log) && is_string(known, log)))
+            spellings.second.emplace(meaning, value);
+        return false;  // this pass only reads
+    });
+    return spellings;
+}
+
 }  // namespace
 
 // Finds the values that the log spells in two ways, such as 7 and "7", and rewrites each to its
@@ -234,28 +260,14 @@ bool may_have_spellings(Log& log) {
 // `log` itself becomes that copy. Returns nullopt if there is nothing to compare.
 std::optional<Log> unify_value_spellings(Log& log, const HistoryOptions& options) {
     if (!may_have_spellings(log)) return std::nullopt;
-    // These are by meaning, such as "value 7".
-    std::map<std::string, Datum> first_spellings;
-    std::map<std::string, Datum> second_spellings;
-    change_all(log, [&](const Datum& value, const std::string& role) {
-        // Skip the value of --init, which has no line: `--init 0` may also mean "0". Skip names of
-        // operations, so that the :w of a transaction isn't merged with a value "w".
-        if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
-        const auto& [meaning, known] =
-            *first_spellings.try_emplace(role + canonical_spelling(value), value).first;
-        const bool differs = value.kind != known.kind || value.text != known.text;
-        // Two strings, such as "7" and "07", are certainly different values.
-        if (differs && !(is_string(value, log) && is_string(known, log)))
-            second_spellings.emplace(meaning, value);
-        return false;
-    });
-    if (second_spellings.empty()) return std::nullopt;
+    const Spellings spellings = spellings_in(log);
+    if (spellings.second.empty()) return std::nullopt;
     // Keep the spellings apart in the copy: the string "7" stays, and the number 7 becomes the name
     // `7 (number)`.
     Log exact = log;
     change_all(exact, [&](Datum& value, const std::string& role) {
         if (value.kind == Datum::Kind::text ||
-            !second_spellings.contains(role + canonical_spelling(value)))
+            !spellings.second.contains(role + canonical_spelling(value)))
             return false;
         const char* type = looks_like_a_number(to_text(value)) ? " (number)" : " (keyword)";
         value.text = log.store->keep(spelling_of(value) + type);
@@ -268,14 +280,14 @@ std::optional<Log> unify_value_spellings(Log& log, const HistoryOptions& options
     }
     change_all(log, [&](Datum& value, const std::string& role) {
         const std::string meaning = role + canonical_spelling(value);
-        if (second_spellings.contains(meaning)) value = first_spellings.at(meaning);
-        return second_spellings.contains(meaning);
+        if (spellings.second.contains(meaning)) value = spellings.first.at(meaning);
+        return spellings.second.contains(meaning);
     });
     // Only the copy gets this doubt. try_other_readings() moves it to `log` if the verdicts differ.
-    const auto& [meaning, example] = *second_spellings.begin();
+    const auto& [meaning, example] = *spellings.second.begin();
     const std::string_view why = log.store->keep(
         fmt::format("decides the verdict, because {} and {} may be different",
-                    spelling_of(first_spellings.at(meaning)), spelling_of(example)));
+                    spelling_of(spellings.first.at(meaning)), spelling_of(example)));
     exact.ignore({Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
                  example.line);
     return exact;

@@ -126,7 +126,9 @@ class ReplyJudge {
                 return {.judgement = Judgement::not_linearizable, .order = {}, .core = {}};
         }
         ModelVerdict verdict{.judgement = Judgement::ok, .order = first_order_, .core = {}};
-        if (verify_model_order<StoreWithReplies>(operations, first_order_, history_.initial()))
+        const auto mistake =
+            verify_model_order<StoreWithReplies>(operations, first_order_, history_.initial());
+        if (mistake)
             verdict = until(deadline_.verdict, [&](const SearchBudget& search) {
                 return check_model<StoreWithReplies>(operations, search, history_.initial());
             });
@@ -205,6 +207,36 @@ DoubtfulLine doubt_about_blanks(const Log& log, const StatedValue& reply) {
             reply.value.line};
 }
 
+// Returns the replies that may contradict a history which passes with these `roles`: blank ones
+// that don't fit if they are taken at their word, and unclear ones that fit in no role.
+std::vector<DoubtfulLine> doubts_about_pass(const Log& log, const ReplyJudge& judge,
+                                            const std::map<SortOfReply, StatedValue>& blanks,
+                                            RolesOfReplies roles) {
+    std::vector<DoubtfulLine> doubts;
+    for (const auto& [sort, example] : blanks) {
+        if (example.role == ReplyRole::unclear) continue;
+        RolesOfReplies as_written = roles;
+        as_written.erase(sort);
+        if (judge.judge(as_written).judgement != Judgement::ok)
+            doubts.push_back(doubt_about_blanks(log, example));
+    }
+    // Each sort keeps the first role that fits while the next ones are tried.
+    for (const auto& [sort, example] : judge.unclear_sorts()) {
+        const auto try_role = [&](ReplyRole role) {
+            roles[sort] = role;
+            return judge.judge(roles).judgement == Judgement::ok;
+        };
+        if (try_role(ReplyRole::before) || try_role(ReplyRole::after) || try_role(ReplyRole::found))
+            continue;
+        roles.erase(sort);
+        if (doubts.empty() || doubts.back().doubt.name != example.field)
+            doubts.push_back(doubt_about_reply(
+                log, example,
+                "may say what a write has found or left, but fits no order of the operations"));
+    }
+    return doubts;
+}
+
 // A result such as "ErrWrongLeader", which nobody has written, may say that the write has failed.
 std::vector<DoubtfulLine> doubts_about_outcomes(const Log& log) {
     std::set<std::string> written;
@@ -246,27 +278,7 @@ std::vector<DoubtfulLine> judge_replies(const Log& log, const HistoryOptions& op
         draw_core(log, verdict);
         return {};
     }
-    std::vector<DoubtfulLine> doubts;
-    for (const auto& [sort, example] : blanks) {
-        if (example.role == ReplyRole::unclear) continue;
-        RolesOfReplies as_written = roles;
-        as_written.erase(sort);
-        if (judge.judge(as_written).judgement != Judgement::ok)
-            doubts.push_back(doubt_about_blanks(log, example));
-    }
-    for (const auto& [sort, example] : judge.unclear_sorts()) {
-        const auto fits = [&](ReplyRole role) {
-            roles[sort] = role;
-            return judge.judge(roles).judgement == Judgement::ok;
-        };
-        if (fits(ReplyRole::before) || fits(ReplyRole::after) || fits(ReplyRole::found)) continue;
-        roles.erase(sort);
-        if (doubts.empty() || doubts.back().doubt.name != example.field)
-            doubts.push_back(doubt_about_reply(
-                log, example,
-                "may say what a write has found or left, but fits no order of the operations"));
-    }
-    return doubts;
+    return doubts_about_pass(log, judge, blanks, std::move(roles));
 }
 
 }  // namespace whitewater::analysis

@@ -132,6 +132,21 @@ bool is_answered_read(const Logged& operation) {
     return is_read_operation(operation.f) && operation.ending == Ending::ok;
 }
 
+// Returns true if the field agrees with more of the values that reads have shown than it
+// contradicts.
+bool mostly_repeats_answers(const UnknownField& field, const Log& log) {
+    std::int64_t lead = 0;
+    for (const Logged& read : log.operations)
+        if (is_answered_read(read) && !shows_nothing(read))
+            lead += field.values[read.number] == hash_of_value(read.result) ? 1 : -1;
+    return lead > 0;
+}
+
+const Datum& new_value_of(const Logged& write) {
+    return write.f == "cas" && write.argument.is_list_of(2) ? write.argument.items[1]
+                                                            : write.argument;
+}
+
 // Returns the log with the field's values as the answers of its reads, if they are plausible ones.
 //
 // Say "value" holds what a test expected, and "got" what it read. Then "got" mostly repeats
@@ -140,10 +155,7 @@ bool is_answered_read(const Logged& operation) {
 // values that reads have, too. It may hold for "retries", but that is mostly blank
 // (test_a_column_that_describes_the_request_is_no_answer).
 std::optional<Log> with_answers_from(const UnknownField& field, const Log& log) {
-    std::int64_t lead_of_repeats = 0;  // over the answers that the field contradicts
-    for (const Logged& read : log.operations)
-        if (is_answered_read(read) && !shows_nothing(read))
-            lead_of_repeats += field.values[read.number] == hash_of_value(read.result) ? 1 : -1;
+    const bool repeats_answers = mostly_repeats_answers(field, log);
     std::map<std::pair<std::string_view, std::uint32_t>, Datum> written;  // by key and hash
     std::map<std::size_t, Datum> answers;  // those that differ, by index in the log
     std::set<std::uint32_t> of_reads;
@@ -154,17 +166,17 @@ std::optional<Log> with_answers_from(const UnknownField& field, const Log& log) 
         const std::uint32_t hash = field.values[read.number];
         if (!is_answered_read(read)) continue;
         if (hash != 0) of_reads.insert(hash);
-        if (hash == 0 ? shows_nothing(read) : hash == hash_of_value(read.result)) continue;
+        const bool agrees = hash == 0 ? shows_nothing(read) : hash == hash_of_value(read.result);
+        if (agrees) continue;
+        // Catch up with the values that this read may have seen.
         if (log.initial) written.try_emplace({read.key, hash_of_value(*log.initial)}, *log.initial);
         for (; write != log.operations.end() && write->called < read.ended; ++write) {
-            const Datum& value = write->f == "cas" && write->argument.is_list_of(2)
-                                     ? write->argument.items[1]
-                                     : write->argument;
+            const Datum& value = new_value_of(*write);
             written.try_emplace({write->key, hash_of_value(value)}, value);
         }
         blanks += hash == 0 ? 1 : 0;
         const auto origin = written.find({read.key, hash});
-        if (hash != 0 && origin == written.end() && lead_of_repeats <= 0) return std::nullopt;
+        if (hash != 0 && origin == written.end() && !repeats_answers) return std::nullopt;
         // Only the hash is known of a value that nobody wrote, so another such value stands in.
         const Datum unwritten{hash == 0 ? Datum::Kind::nil : Datum::Kind::text, 0, 0, 0, "?", {}};
         answers[i] = origin == written.end() ? unwritten : origin->second;
@@ -174,7 +186,7 @@ std::optional<Log> with_answers_from(const UnknownField& field, const Log& log) 
                of_reads.contains(field.values[operation.number]);
     };
     const bool is_plausible =
-        lead_of_repeats > 0 ||
+        repeats_answers ||
         (2 * blanks <= answers.size() && !std::ranges::all_of(log.operations, is_like_read));
     if (answers.empty() || !is_plausible) return std::nullopt;
     Log other = log;
@@ -188,14 +200,38 @@ struct PossibleMeaning {
     std::string_view readings{};
 };
 
+// Checks the history again, with the operations of each value of the field apart. Returns nullopt
+// if that gives the same judgement.
+std::optional<PossibleMeaning> meaning_as_part_of_key(const UnknownField& field, const Log& log,
+                                                      const LogVerdict& verdict,
+                                                      const HistoryOptions& options) {
+    using linearizability::Judgement;
+    const bool fails = verdict.judgement == Judgement::not_linearizable;
+    // A part of the key must be known at the call. Splitting costs another search, so a history
+    // that passes is split only if the field looks like the name of a table.
+    const bool may_split = field.is_of_calls && (fails || is_seldom_switched(log, field));
+    const Judgement when_split =
+        may_split ? judgement_when_split(log, field, verdict.model, options.budget)
+                  : verdict.judgement;
+    // Without its field, all operations have the client 0. Splitting by client hides a stale read.
+    const auto has_client = [](const Logged& operation) { return operation.process != 0; };
+    if (fails && when_split != verdict.judgement &&
+        std::ranges::none_of(log.operations, has_client))
+        return {
+            {"may be the client, or a part of the key", "--field client=NAME\n--field group=NAME"}};
+    if (when_split == Judgement::undecided)
+        return {{"may be a part of the key, and --budget was too small to try that",
+                 "--field group=NAME"}};
+    if (when_split == verdict.judgement) return std::nullopt;
+    return {{"may be a part of the key", "--field group=NAME"}};
+}
+
 // Returns what an unknown field may mean if that could change the verdict. The field's values
-// decide, not its name. To see whether it is a part of the key, this checks the history again, with
-// the operations of each value apart.
+// decide, not its name.
 std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, const Log& log,
                                                   const LogVerdict& verdict,
                                                   const HistoryOptions& options) {
-    using linearizability::Judgement;
-    const bool fails = verdict.judgement == Judgement::not_linearizable;
+    const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
     std::vector<PossibleMeaning> meanings;
     if (field.may_be_time)
@@ -217,23 +253,8 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
              field.has_inner_value ? "--field result=NAME.value" : "--field result=NAME"});
     if (fails && marks_violating_operation(log, field, verdict))
         meanings.push_back({"may change what the operation means", "--field outcome=NAME"});
-    // A part of the key must be known at the call. Splitting costs another search, so a history
-    // that passes is split only if the field looks like the name of a table.
-    const bool may_split = field.is_of_calls && (fails || is_seldom_switched(log, field));
-    const Judgement when_split =
-        may_split ? judgement_when_split(log, field, verdict.model, options.budget)
-                  : verdict.judgement;
-    if (when_split == Judgement::undecided)
-        meanings.push_back({"may be a part of the key, and --budget was too small to try that",
-                            "--field group=NAME"});
-    else if (when_split != verdict.judgement)
-        meanings.push_back({"may be a part of the key", "--field group=NAME"});
-    // Without its field, all operations have the client 0. Splitting by client hides a stale read.
-    const auto has_client = [](const Logged& operation) { return operation.process != 0; };
-    if (fails && when_split != verdict.judgement &&
-        std::ranges::none_of(log.operations, has_client))
-        meanings.back() = {"may be the client, or a part of the key",
-                           "--field client=NAME\n--field group=NAME"};
+    if (const auto meaning = meaning_as_part_of_key(field, log, verdict, options))
+        meanings.push_back(*meaning);
     // A reply can't excuse a violation, but it may be what the field means.
     const bool describes_writes = comes_with_answers && may_describe_writes(log, field);
     if ((!fails && describes_writes) ||

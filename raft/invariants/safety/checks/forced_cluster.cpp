@@ -17,7 +17,8 @@ void SurvivorChecker::remember(ObservedCluster&& old, const Observation& forced)
 }
 
 // Follows the survivor's first recovery. Its entries are the first ones of the new cluster, which
-// need no leader to commit them.
+// need no leader to commit them. The recovery first announces its last entry, and then reports a
+// snapshot and the entries. Once it has reached that last one, the old cluster is forgotten.
 void SurvivorChecker::inherit(const Observation& o) {
     if (o.kind == ObservationKind::recovered) {
         cluster_.first_entries = o.entry;

@@ -10,6 +10,7 @@
 
 namespace whitewater::raft {
 
+// Gives the receiver what the message permits, if sent() has noted it.
 void PreVoteChecker::received(const ReceivedMessage& received) {
     Permits& permits = permits_[received.to];
     if (permits.messages.empty() || received.sent > permits.messages.back().sent) return;

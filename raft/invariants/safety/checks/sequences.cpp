@@ -12,12 +12,11 @@ void SequenceChecker::agreed_observations(const SequenceItem& item) {
     if (item.subscriber != 0) agreed_observations_of_subscriber(item);
     // A report of progress has no value to compare.
     if (item.is_progress) return;
-    const auto found =
+    const auto [known, is_first_report] =
         positions_.try_emplace({item.sequence, item.position},
                                FirstSeen{item.node, item.hash, item.shown, cluster_.event});
-    // This is the first report of the position, which all later ones must match.
-    if (found.second) return;
-    const FirstSeen& first = found.first->second;
+    if (is_first_report) return;
+    const FirstSeen& first = known->second;
     // n1 and n2 both report, without data, that they took a snapshot at 20. That compares no state.
     if (first.hash == item.hash && item.shown.empty()) return;
     count_comparison(Check::agreed_observations);

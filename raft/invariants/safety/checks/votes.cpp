@@ -42,11 +42,11 @@ void VoteChecker::vote_once_per_term(const ObservedServer& s, CastVote vote) {
         return other.term == vote.term && other.candidate != nobody &&
                other.candidate != vote.candidate;
     };
-    const bool is_given = conflicts(s.vote_sent);
-    if (!is_given && !conflicts(s.vote)) return;
-    const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
+    const bool has_sent_other = conflicts(s.vote_sent);
+    if (!has_sent_other && !conflicts(s.vote)) return;
+    const NodeId first = has_sent_other ? s.vote_sent.candidate : s.vote.candidate;
     const Facts facts{
-        {FindingFact::vote_was_unused, !is_given && !may_have_sent_vote(s, vote.term)},
+        {FindingFact::vote_was_unused, !has_sent_other && !may_have_sent_vote(s, vote.term)},
         {FindingFact::vote_is_for_winner, cluster_.is_for_winner(vote)}};
     report_with(Check::vote_once_per_term, facts, [&] {
         return details(
