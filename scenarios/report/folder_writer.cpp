@@ -135,11 +135,10 @@ bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scena
     run.scenario.source.has_storm_limit = was_ended_by_storm(result);
     const ReportContext context{failure_origin_, failure_files::scenario, text,
                                 "It hasn't been shrunk."};
-    if (!write_run_files(folder, run, failure_files::trace) ||
-        !write(folder.file(failure_files::report), report_of(run, context)))
-        return false;
+    if (!write_run_files(folder, run, failure_files::trace)) return false;
     if (!run.trace.records.empty()) add_plain_form(folder, run);
-    return true;
+    // The report comes last, because a resumed search takes it as the sign of a complete folder.
+    return write(folder.file(failure_files::report), report_of(run, context));
 }
 
 // Writes plain.scenario, in which each fault is a step, if that version fails with the same ID.
