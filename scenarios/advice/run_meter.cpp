@@ -94,7 +94,8 @@ class RunMeter::Duties {
 };
 
 // A wrapper that shows requests for transfers and changes of members to the meter. The trace
-// doesn't say when a request is repeated, or to which server.
+// doesn't say when a request is repeated, or to which server. The audit's look-ahead has such
+// servers, too, but its run fails, and the counts of a failed run are dropped.
 class RunMeter::MeteredServer final : public kv::WrappedConsensus {
   public:
     MeteredServer(Duties& run_duties, NodeId id, std::unique_ptr<raft::Consensus> inner)

@@ -206,7 +206,8 @@ std::string text_about(std::string_view word, const std::vector<MarkdownRow>& ro
 std::string what_to_do(std::string_view id) {
     static const auto remedies = table_in(page_of_ids(), "|ID or check|What to do|");
     const std::string own = text_about(id, remedies);
-    const std::string_view check = id.starts_with("audit_") ? "audit" : raft::check_in(id);
+    const bool is_of_audit = scenarios::finding_kind(id).is(scenarios::Family::audit);
+    const std::string_view check = is_of_audit ? "audit" : raft::check_in(id);
     return own.empty() ? text_about(check, remedies) : own;
 }
 
