@@ -5,7 +5,6 @@
 #include <sys/wait.h>
 
 #include <csignal>
-#include <cstdio>
 #include <cstring>
 #include <utility>
 
@@ -65,9 +64,9 @@ void Child::receive() {
 void Child::await_start() const {
     for (int waited = 1; !transport_->wait_for_output(); ++waited) {
         errors_->trim();
-        if (waited == usual_start_s && own_errors_)
-            std::fprintf(stderr, "waiting for the hello of '%s'; does it flush its output?\n",
-                         printable(name_).c_str());
+        if (waited == usual_start_s && on_slow_start_)
+            on_slow_start_(fmt::format("waiting for the hello of '{}'; does it flush its output?",
+                                       printable(name_)));
         if (waited == startup_timeout_s)
             throw raft::ConsensusFailure{
                 "hang", fmt::format("'{}' gave no answer for {} s", name_, waited), "", "program"};

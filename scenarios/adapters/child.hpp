@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/adapters/captured_output.hpp"
+#include "scenarios/adapters/note.hpp"
 #include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/bytes.hpp"
 
@@ -33,6 +34,8 @@ class Child {
     // pipes.
     static void forbid_shared_memory();
 
+    void on_slow_start(OnNote on_note) { on_slow_start_ = std::move(on_note); }
+
     void write(ByteView bytes);
     // Returns the next `size` bytes, valid until the next call.
     ByteView read(std::size_t size) {
@@ -58,6 +61,7 @@ class Child {
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
     std::unique_ptr<Transport> transport_;
     std::optional<ToldCrash> told_crash_;
+    OnNote on_slow_start_;
     Bytes received_;
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };

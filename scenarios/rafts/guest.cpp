@@ -82,6 +82,10 @@ std::string version_to_save(const LibraryManifest& manifest, const BuildRequest&
     return is_by_version && is_told ? raft.version : request.version;
 }
 
+adapters::OnNote notes_for(host::Notifier& notifier) {
+    return [&notifier](std::string_view text) { notifier.on_note(text); };
+}
+
 }  // namespace
 
 std::vector<std::filesystem::path> files_named_by(const std::string& command,
@@ -194,9 +198,10 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built->file;
-    const Result<Adapter> raft = adapters::is_shared_object(file)
-                                     ? adapter_in_object(file)
-                                     : Adapter::from(adapters::open_pipe(shell_word(file), name));
+    const Result<Adapter> raft =
+        adapters::is_shared_object(file)
+            ? adapter_in_object(file)
+            : Adapter::from(adapters::open_pipe(shell_word(file), name, notes_for(notifier)));
     if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
@@ -208,12 +213,13 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
 }
 
 Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms,
+                                            host::Notifier& notifier,
                                             const std::string& directory) {
     const std::string opening =
         directory == "." ? "" : fmt::format("cd {} && ", shell_word("./" + directory));
     const std::string whole = opening + command;
     const Result<const ww_raft*> raft =
-        adapters::open_pipe(opening + with_copies(command, directory), whole);
+        adapters::open_pipe(opening + with_copies(command, directory), whole, notes_for(notifier));
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest({*raft}, hash_of_files_in(command, directory), {.command = whole}, terms));
@@ -236,7 +242,7 @@ void Guest::load() {
 }
 
 void Guest::save_coverage(const std::string& folder, host::Notifier& notifier) const {
-    if (is_program()) return adapters::save_coverage(folder);
+    if (is_program()) return adapters::save_coverage(folder, notes_for(notifier));
     const auto file = built_ ? built_->file : std::filesystem::absolute(copy_of(source_.file));
     void* object = dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =

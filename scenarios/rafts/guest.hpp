@@ -55,6 +55,7 @@ class Guest {
     // Starts a program that speaks the protocol of tools/docs/formats.md. `command` is for the
     // shell, which runs it in `directory`.
     static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms,
+                                                host::Notifier& notifier,
                                                 const std::string& directory = ".");
 
     // Builds the adapter of a library if necessary, and opens or starts it. `name` is as for

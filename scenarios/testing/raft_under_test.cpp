@@ -22,6 +22,14 @@ namespace whitewater::testing {
 
 using scenarios::RaftSource;
 
+namespace {
+
+void print_note(std::string_view text) {
+    fmt::print(stderr, "{}\n", text);
+}
+
+}  // namespace
+
 ChosenRaft& raft_under_test() {
     static ChosenRaft raft;
     return raft;
@@ -50,8 +58,8 @@ void use_adapter(const std::string& file) {
     const bool is_program = !adapters::is_shared_object(file);
     if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
     const std::string command = shell_word(file);
-    const Result<const ww_raft*> raft =
-        is_program ? adapters::open_pipe(command) : adapters::load_shared_object(file);
+    const Result<const ww_raft*> raft = is_program ? adapters::open_pipe(command, "", print_note)
+                                                   : adapters::load_shared_object(file);
     if (!raft) throw std::runtime_error(raft.errors().front().message);
     use_raft(**raft);
     raft_under_test().has_objects_of_test = !is_program;
@@ -124,8 +132,9 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
     if (!source.command.empty()) source.command = answer.value("command", "");
     if (answer.contains("command")) std::signal(SIGPIPE, SIG_IGN);  // its end is a finding
     const Result<const ww_raft*> raft =
-        answer.contains("command") ? adapters::open_pipe(answer.value("command", ""), source.file)
-                                   : adapters::load_shared_object(answer.value("file", ""));
+        answer.contains("command")
+            ? adapters::open_pipe(answer.value("command", ""), source.file, testing::print_note)
+            : adapters::load_shared_object(answer.value("file", ""));
     if (!raft) return raft.errors();
     return ProjectAdapter{*raft, source};
 }

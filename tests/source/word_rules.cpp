@@ -111,10 +111,11 @@ bool matches(const Ban& ban, const Word& word) {
     return false;
 }
 
-// The program is about to end after a failed assertion, so that file may print by itself.
+// A C++ test and the weaver are programs. Ours is about to end after a failed assertion, so that
+// file may print by itself.
 bool must_not_print(std::string_view path) {
-    return starts_with_any(path, {"scenarios/host/", "scenarios/rafts/", "scenarios/campaign/",
-                                  "tools/analysis/"}) &&
+    return starts_with_any(path, {"scenarios/", "tools/analysis/", "tools/importers/"}) &&
+           !starts_with_any(path, {"scenarios/testing/", "scenarios/bugs/weave/"}) &&
            !path.ends_with("/failed_assertion.cpp");
 }
 

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <cstdio>
 #include <memory>
 #include <span>
 #include <string_view>
@@ -31,6 +30,7 @@ std::array<Slot, most_open_pipes> slots;
 std::size_t latest_slot = slots.size() - 1;
 std::uint64_t servers_started = 0;
 std::string counters_folder;  // empty: nobody wants the coverage
+OnNote on_lost_counters;
 
 bool starts_apart(const Program& program) {
     return (program.described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
@@ -178,7 +178,7 @@ void save_counters(Program& program) {
         program.ask('V');
     } catch (const raft::ConsensusFailure& failure) {
         // The disk may be full. That is no finding about the Raft, and can only lower its coverage.
-        std::fprintf(stderr, "cannot save the coverage: %s\n", printable(failure.sentence).c_str());
+        on_lost_counters("cannot save the coverage: " + printable(failure.sentence));
     }
 }
 
@@ -198,19 +198,21 @@ void crash(void* of) {
 
 }  // namespace
 
-void save_coverage(const std::string& folder) {
+void save_coverage(const std::string& folder, const OnNote& on_failure) {
     counters_folder = folder;
+    on_lost_counters = on_failure;
     Program& program = *slots[latest_slot].program;
     if (!starts_apart(program) && activity().program != Activity::Program::ended)
         save_counters(program);
 }
 
-Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name) {
+Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name,
+                                 const OnNote& on_note) {
     const std::size_t slot = (latest_slot + 1) % slots.size();
     auto& [running, raft] = slots[slot];
     running = std::make_shared<Program>(command, name.empty() ? command : name);
     try {
-        running->ensure_started();
+        running->ensure_started(on_note);
     } catch (const raft::ConsensusFailure& failure) {
         return about("--raft-command", failure.sentence);
     }

@@ -67,10 +67,11 @@ std::shared_ptr<Program> Program::sibling(std::uint64_t seed) const {
     return made;
 }
 
-void Program::ensure_started() {
+void Program::ensure_started(const OnNote& on_slow_start) {
     if (!child_ || started_by_ != getpid()) {
         activity().program = Activity::Program::starting;
         child_.emplace(command_, executable_.get(), name_, watch_.get());
+        child_->on_slow_start(on_slow_start);
         started_by_ = getpid();
         hello();
     }

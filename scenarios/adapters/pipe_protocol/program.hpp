@@ -29,7 +29,7 @@ class Program {
     std::shared_ptr<Program> sibling(std::uint64_t seed) const;
 
     // Starts the program and says hello, unless this process already has.
-    void ensure_started();
+    void ensure_started(const OnNote& on_slow_start = {});
     // Ends the program.
     void stop();
     bool is_running() const { return child_.has_value(); }

@@ -161,7 +161,7 @@ class BaseOpener {
     // which of the project's files belong to such a program, so it isn't watched.
     OpenedRaft open_file() const {
         if (!change_.command.empty() && !adapters::is_shared_object(name_))
-            return rafts::Guest::start(shell_word(fs::path(".") / name_), terms_);
+            return rafts::Guest::start(shell_word(fs::path(".") / name_), terms_, notifier_);
         // The libraries beside it are its own, unless the change's adapter is there, too. An
         // upgrade from the very same file is a fair test of restarts.
         const fs::path beside = fs::canonical(name_).parent_path();
@@ -477,7 +477,7 @@ Project project_for_raft(const RaftSource& raft) {
 
 OpenedRaft open_raft_at(const RaftSource& raft, rafts::Guest::Terms terms,
                         const std::string& directory, host::Notifier& notifier) {
-    if (raft.file.empty()) return rafts::Guest::start(raft.command, terms, directory);
+    if (raft.file.empty()) return rafts::Guest::start(raft.command, terms, notifier, directory);
     if (!rafts::names_library(raft.file)) return rafts::Guest::open(raft.file, terms);
     return rafts::Guest::build(raft.file, {raft.version, raft.checkout}, terms, notifier);
 }

@@ -52,7 +52,7 @@ Result<void> open_named_raft(const Parsed& parsed, CommandOptions& options,
     else if (parsed.has("raft"))
         guest = Guest::open(name, terms);
     else if (parsed.has("raft-command"))
-        guest = Guest::start(text_of(parsed, "raft-command"), terms, directory);
+        guest = Guest::start(text_of(parsed, "raft-command"), terms, console(), directory);
     else if (terms.saves_first)
         return about("--saves-first", "needs --raft or --raft-command");
     if (!guest) return guest.errors();
