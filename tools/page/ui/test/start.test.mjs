@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { browser, open, out, root, startPage } from './support.mjs';
+import { browser, open, out, root, settled, startPage } from './support.mjs';
 
 const chromium = await browser();
 after(() => chromium.close());
@@ -101,3 +101,22 @@ for (const [width, height] of [[1280, 720], [768, 1024], [360, 640]])
     await page.waitForFunction(([element, old]) => element.toDataURL() !== old, [canvas, picture]);
     await close();
   });
+
+test('the pictures of the start page and the museum are still there after Back', async () => {
+  for (const hash of ['runs', 'museum']) {
+    const { page, close } = await open(chromium, file, { hash });
+    const picture = page.locator('.s-picture').first();
+    const pixels = () => picture.evaluate((canvas) => canvas.toDataURL());
+    await picture.scrollIntoViewIfNeeded();
+    await picture.and(page.locator('.s-drawn')).waitFor();
+    const before = await pixels();
+    await picture.click();
+    await page.waitForSelector('#watch .w-spot');
+    await settled(page);
+    await page.goBack();
+    await picture.waitFor();
+    await settled(page);
+    assert.ok(await pixels() === before, hash);
+    await close();
+  }
+});

@@ -55,9 +55,11 @@ export class Surface {
   private fitted = 0; // the pixel ratio that it was fitted to; 0: its size may have changed since
   private readonly ratio = () => window.devicePixelRatio || 1;
 
-  constructor(readonly canvas: HTMLCanvasElement) {
+  // Calls `resized` when fit() can see the new size. An observer of the caller might run too early.
+  constructor(readonly canvas: HTMLCanvasElement, resized = (): void => {}) {
     new ResizeObserver(([{ contentRect: { width, height } }]) => {
       if (Math.round(width) !== this.width || Math.round(height) !== this.height) this.fitted = 0;
+      resized();
     }).observe(canvas);
   }
 

@@ -53,9 +53,6 @@ export class Pictures {
   private readonly visible = new IntersectionObserver((entries) => {
     for (const { isIntersecting, target } of entries) if (isIntersecting) this.want(target);
   }, { rootMargin: '300px' });
-  private readonly resized = new ResizeObserver((entries) => {
-    for (const { target } of entries) this.draw(this.all.get(target)!);
-  });
 
   // Calls `failed` for the first run that can't be drawn.
   constructor(
@@ -68,9 +65,9 @@ export class Pictures {
   // with what the picture shows.
   add(run: StartRun, made: Picture['made'] = () => {}): HTMLCanvasElement {
     const canvas = h('canvas', { class: 's-picture', 'aria-hidden': 'true' });
-    this.all.set(canvas, { run, surface: new Surface(canvas), made, state: 'new' });
+    const surface = new Surface(canvas, () => this.draw(this.all.get(canvas)!));
+    this.all.set(canvas, { run, surface, made, state: 'new' });
     this.visible.observe(canvas);
-    this.resized.observe(canvas);
     return canvas;
   }
 
