@@ -1,10 +1,10 @@
-// Tests of the files that the page saves.
+// Tests of the files that the page saves, and of its search, which must agree with an export.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { browser, open, out, pageOfRun, settled, whitewater } from './support.mjs';
+import { browser, draws, open, out, pageOfRun, pageOfText, settled, whitewater } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -45,5 +45,67 @@ test('every export has the right format', async () => {
   const checked = spawnSync(whitewater, ['check', history], { encoding: 'utf8' });
   assert.equal(checked.status, 3, checked.stderr);
   assert.match(checked.stdout, /^NOT LINEARIZABLE/);
+  await close();
+});
+
+const signs = {
+  '=': (l, r) => l === r, '!=': (l, r) => l !== r, '<': (l, r) => l < r, '<=': (l, r) => l <= r,
+  '>': (l, r) => l > r, '>=': (l, r) => l >= r,
+};
+
+// Returns a random condition, as a user types it and as a test of a line of JSON.
+function randomCondition({ schema }, events, pick) {
+  const labelKeys = new Map(schema.kinds.map(({ name, label }) => [name, label]));
+  const key = pick(['node', 'peer', 'kind', 'label', 'term', 'index', 'msg', 'cause', 'time', 'seq']);
+  const fieldOf = (event) => {
+    if (key === 'label') return event[labelKeys.get(event.kind)] ?? event.label;
+    // The hash of an operation is no term.
+    return key === 'term' && typeof event.term === 'string' ? undefined : event[key === 'time' ? 't' : key];
+  };
+  const value = pick(events.map(fieldOf).filter((field) => field !== undefined));
+  const sign = pick(key === 'kind' || key === 'label' ? ['=', '!='] : Object.keys(signs));
+  const isOrderOfNames = typeof value === 'string' && /[<>]/.test(sign);
+  return {
+    text: [key, sign, key === 'time' ? `${value / 1000}ms` : value].join(pick(['', ' '])),
+    test: (event) => fieldOf(event) !== undefined && signs[sign](fieldOf(event), value) &&
+      (!isOrderOfNames || fieldOf(event)[0] === value[0]),
+  };
+}
+
+test('random searches find the same events as in the JSON Lines export, and mistakes find none', async () => {
+  const file = pageOfText('random_searches', ['nodes 5', 'clients 2', 'network loss 5%',
+    'load c1 c2 put 50% get 50% on 2 keys every 40ms..80ms for 1s', 'await leader within 2s',
+    'crash leader', 'wait 1s', ''].join('\n'));
+  const jsonl = join(out, 'random_searches.jsonl');
+  spawnSync(whitewater, ['run', join(out, 'random_searches.scenario'), '--trace', jsonl]);
+  const [header, ...lines] = readFileSync(jsonl, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
+  const events = lines.filter(({ seq }) => seq > 0);
+  const numbers = draws(1);
+  const pick = (list) => list[numbers.next().value % list.length];
+  const searches = Array.from({ length: 300 }, () =>
+    Array.from({ length: pick([1, 1, 2, 3]) }, () => randomCondition(header, events, pick)));
+  const texts = searches.map((conditions) => conditions.map(({ text }) => text).join(' '));
+
+  const { page, close } = await open(chrome, file, { hash: 'panel=table' });
+  const found = await page.evaluate((queries) => queries.map((query) => {
+    const { model } = window.whitewater.app;
+    model.set({ query });
+    model.search.advance(Infinity);
+    return model.search.query.problem || model.search.found.join();
+  }), texts);
+  for (const [i, conditions] of searches.entries()) {
+    const expected = events.filter((event) => conditions.every(({ test: holds }) => holds(event)));
+    assert.ok(found[i] === expected.map(({ seq }) => seq).join(), texts[i]);
+  }
+  for (const [query, words] of [
+    ['label=apend_entries', /no label “apend_entries”/], ['time>10', /not a time, such as 1.5s/],
+    ['term>=', /needs a value/], ['term=>2', /unknown sign/], ['term=0x2', /not a whole number/],
+    ['Term=2', /unknown key/], ['>2', /not a comparison/],
+  ]) {
+    await page.fill('#search', `node=2 ${query}`);
+    await settled(page);
+    assert.match(await page.textContent('#match-count'), words);
+    assert.equal(await page.locator('#table-rows tr').count(), 0, query);
+  }
   await close();
 });

@@ -1,8 +1,8 @@
 // Parses the search box: `node=2 kind=drop term>=7 stranded` finds events that meet all conditions.
-import { addressOf, nameOf } from './names.js';
+import { addressOf, isServer, nameOf } from './names.js';
 import { oncePer } from './once.js';
 import type { Run } from './run.js';
-import type { Seq } from './trace.js';
+import { exact, type Seq } from './trace.js';
 
 export interface Query {
   test: (seq: Seq) => boolean;
@@ -17,57 +17,86 @@ const comparisons: Record<string, (left: number, right: number) => boolean> = {
   '<=': (l, r) => l <= r, '>': (l, r) => l > r, '>=': (l, r) => l >= r,
 };
 
-export const queryKeys = [
-  'node', 'peer', 'kind', 'label', 'term', 'index', 'msg', 'cause', 'time', 'seq',
-];
+const queryKeys = ['node', 'peer', 'kind', 'label', 'term', 'index', 'msg', 'cause', 'time', 'seq'];
 
+// A quoted text, a comparison with or without spaces around its sign, or a word.
+const conditions = /"[^"]*"?|(\w+)\s*([<>=]+|!=+)\s*(\S*)|\S+/g;
+
+// A query with a problem matches no event, so that nobody trusts the result of half of it.
 export function parseQuery(run: Run, text: string): Query {
   const tests: Test[] = [];
-  let problem = '';
   // Accept a time that was copied from the page.
-  for (const word of text.replace(/(?<=\d)\u202f(?=[\ds])/g, '').match(/"[^"]*"|\S+/g) ?? []) {
-    const term = /^([a-z]+)(=|!=|<=|>=|<|>)(.+)$/.exec(word);
-    const made = term ? comparison(run, term[1], term[2], term[3]) : contains(run, word);
-    if (typeof made === 'string') problem ||= made;
-    else if (term) tests.unshift(made); // so that fewer events need their words
+  const compact = text.replace(/(?<=\d)\u202f(?=[\ds])/g, '');
+  for (const [word, key, sign, value] of compact.matchAll(conditions)) {
+    const made = key ? comparison(run, key, sign, value) : contains(run, word);
+    if (typeof made === 'string') return { test: () => false, problem: made, isEmpty: false };
+    if (key) tests.unshift(made); // so that fewer events need their words
     else tests.push(made);
   }
-  return { test: (seq) => tests.every((test) => test(seq)), problem, isEmpty: tests.length === 0 };
+  const test: Test = (seq) => tests.every((one) => one(seq));
+  return { test, problem: '', isEmpty: tests.length === 0 };
 }
 
+// Returns the test, or what is wrong. An event matches only if the JSON Lines export gives it this
+// field, so neither `term<2` nor `term!=1` finds a disk write.
 function comparison(run: Run, key: string, sign: string, value: string): Test | string {
-  const { events } = run.trace;
+  if (!queryKeys.includes(key))
+    return `unknown key “${key}”; use ${queryKeys.join(', ')}, or put text in quotes`;
   const compare = comparisons[sign];
-  if (key === 'kind' || key === 'label') {
-    if (sign !== '=' && sign !== '!=') return `“${key}” supports only = and !=`;
-    const kinds = run.names.kinds.map((row) => row?.name.replaceAll(' ', '_') === value);
-    if (key === 'kind' && !kinds.includes(true)) return `there is no kind “${value}”`;
-    const matches: Test = key === 'kind' ? (seq) => kinds[events.kind[seq]] === true
-      : (seq) => run.names.labelWord(events.kind[seq], events.label[seq]) === value;
-    return (seq) => matches(seq) === (sign === '=');
-  }
+  if (!compare) return `unknown sign “${sign}”; use ${Object.keys(comparisons).join(' ')}`;
+  if (value === '') return `“${key}${sign}” needs a value`;
+  const isOrdered = sign !== '=' && sign !== '!=';
+  if (key === 'kind' || key === 'label')
+    return isOrdered ? `“${key}” supports only = and !=` : wordTest(run, key, value, sign === '=');
   if (key === 'node' || key === 'peer') {
     const address = addressOf(/^\d+$/.test(value) ? `n${value}` : value);
     if (address === 0 || ![...run.servers, ...run.clients].includes(address))
       return `there is no ${key} ${value}; use n2, c1, or 2`;
-    const column = events[key];
-    return (seq) => compare(column[seq], address);
+    const column = run.trace.events[key];
+    // A client is neither above nor below a server.
+    return (seq) => column[seq] !== 0 && compare(column[seq], address) &&
+      (!isOrdered || isServer(column[seq]) === isServer(address));
   }
-  if (!queryKeys.includes(key)) return `unknown key “${key}”; use ${queryKeys.join(', ')}`;
-  const number = key === 'time' ? microseconds(value) : Number(value);
+  const number = key === 'time' ? microseconds(value) : Number(/^\d+$/.exec(value)?.[0]);
   if (Number.isNaN(number))
-    return `“${value}” is not a ${key === 'time' ? 'time, such as 1.5s' : 'number'}`;
-  // The column `a` holds an index only for some kinds, and else a line or an offset, for example.
-  const hasIndex = run.names.kinds.map((row) => row?.a?.endsWith('index'));
-  if (key === 'index')
-    return (seq) => !!hasIndex[events.kind[seq]] && compare(events.a[seq], number);
-  if (key === 'term') return (seq) => compare(run.termOf(seq), number);
-  if (key === 'seq') return (seq) => compare(seq, number);
-  const column = events[key as 'msg' | 'cause' | 'time'];
-  return (seq) => compare(column[seq], number);
+    return `“${value}” is not a ${key === 'time' ? 'time, such as 1.5s or 200ms' : 'whole number'}`;
+  const fieldOf = numericField(run, key);
+  return (seq) => {
+    const field = fieldOf(seq);
+    if (field === undefined) return false;
+    return compare(field < 0 ? Number(exact(run.trace, field)) : field, number);
+  };
 }
 
-function contains(run: Run, word: string): Test {
+function wordTest(run: Run, key: 'kind' | 'label', value: string, isEqual: boolean): Test | string {
+  const { names, trace: { events: { kind, label } } } = run;
+  if (key === 'kind') {
+    const wanted = names.kind(value);
+    return wanted < 0 ? `there is no kind “${value}”` : (seq) => (kind[seq] === wanted) === isEqual;
+  }
+  // A label without a name is exported as its number.
+  const isKnown = /^\d+$/.test(value) ||
+    names.kinds.some((row) => row?.label && names.label(row.label, value) >= 0);
+  if (!isKnown) return `there is no label “${value}”`;
+  return (seq) => (names.kinds[kind[seq]]?.label !== undefined || label[seq] !== 0) &&
+    ((names.labelWord(kind[seq], label[seq]) || String(label[seq])) === value) === isEqual;
+}
+
+// Returns a function that gives an event's value for this key, or undefined if it has none.
+function numericField(run: Run, key: string): (seq: Seq) => number | undefined {
+  const { a, cause, kind, msg, time } = run.trace.events;
+  if (key === 'seq') return (seq) => seq;
+  if (key === 'time') return (seq) => time[seq];
+  if (key === 'term') return (seq) => run.termOf(seq) || undefined;
+  // The column `a` holds an index only for some kinds, and else a line or an offset, for example.
+  if (key === 'index') return (seq) => (run.names.kinds[kind[seq]]?.a === key ? a[seq] : undefined);
+  const column = key === 'msg' ? msg : cause;
+  return (seq) => column[seq] || undefined;
+}
+
+function contains(run: Run, word: string): Test | string {
+  if (/^[^"]*[<>=]/.test(word))
+    return `“${word}” is not a comparison, such as term>=7; put text in quotes`;
   const wanted = word.replace(/^"|"$/g, '').toLowerCase();
   const own = addressOf(wanted);
   if (own !== 0) {
@@ -93,9 +122,9 @@ const searchedTexts = oncePer((run: Run) => {
   };
 });
 
-// Accepts 1.5s, 200ms, 30us, or plain microseconds.
+// Accepts 1.5s, 200ms, 30us, or 0. Returns NaN for anything else.
 function microseconds(text: string): number {
-  const found = /^([\d.]+)(s|ms|us)?$/.exec(text);
-  if (!found) return NaN;
-  return Math.round(Number(found[1]) * { s: 1e6, ms: 1e3, us: 1 }[found[2] ?? 'us']!);
+  const found = /^([\d.]+)(s|ms|us)$/.exec(text);
+  if (!found) return text === '0' ? 0 : NaN;
+  return Math.round(Number(found[1]) * { s: 1e6, ms: 1e3, us: 1 }[found[2]]!);
 }

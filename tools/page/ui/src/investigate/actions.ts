@@ -116,7 +116,7 @@ function goToMatch(model: Model, direction: 1 | -1): Outcome {
   search.advance(Infinity);
   const next = beside(search.found, seq, direction);
   const to = next ?? search.found.at(direction > 0 ? 0 : -1);
-  if (to === undefined) return 'No matches.';
+  if (to === undefined) return search.query.problem || 'No matches.';
   if (to === seq) return 'No other matches.';
   model.goTo(to);
   if (next === undefined) return `Continued from the ${direction > 0 ? 'first' : 'last'} match.`;
