@@ -247,7 +247,7 @@ test('a recorded run can be edited if the simulator repeats it', async () => {
   const { run } = session;
   const lines = session.text.replace(/^ideally +/gm, '').split('\n');
   for (const seq of live.startedSteps(run))
-    assert.equal(lines[run.trace.events.a[seq] - 1].replace(/ +/g, ' '), run.text(seq));
+    assert.equal(lines[session.lineInText(run.trace.events.a[seq]) - 1].replace(/ +/g, ' '), run.text(seq));
   const { problem } = await session.act('crash n1', 100_000);
   assert.equal(problem, undefined);
   assert.deepEqual(past(session.run, 99_999), past(run, 99_999));

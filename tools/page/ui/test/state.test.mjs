@@ -1,7 +1,7 @@
 // Tests that the screen, the address, Save, and Share give the same run, in a page on the disk.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { engine } from './engine.mjs';
@@ -9,7 +9,7 @@ import {
   browser, canonical, draws, open, out, pageOfRun, pageOfText, root, settled, startPage, whitewater,
 } from './support.mjs';
 
-const { readTrace } = await engine();
+const { bugs, readTrace } = await engine(['start/bugs']);
 const file = startPage('state');
 const lesson = /```scenario\n(#> lesson[^`]*)```/.exec(readFileSync(join(root, 'tools/docs/teaching.md'), 'utf8'))[1];
 let chromium;
@@ -192,6 +192,68 @@ test('a seed from the text editor is shared, and Save has the seed of a recorded
   const recorded = await open(chromium, pageOfText('state_seed', 'nodes 3\nawait leader within 2s\n', 6));
   assert.match((await checkSave(recorded.page)).text, /^seed +6$/m);
   await recorded.close();
+});
+
+test('each saved exhibit fails with the same fingerprint in a plain run', async () => {
+  const { page, close } = await sandbox();
+  const exhibits = await page.evaluate(async (ids) => {
+    const { router } = window.whitewater;
+    // Browsers block a flood of downloads, so this takes each file from its link.
+    const { createObjectURL } = URL;
+    const { click } = HTMLAnchorElement.prototype;
+    let blob;
+    URL.createObjectURL = (contents) => createObjectURL((blob = contents));
+    HTMLAnchorElement.prototype.click = () => {};
+    const saved = [];
+    for (const id of ids) {
+      await router.follow(`#run=${id}&view=investigate`);
+      await router.frame.save();
+      const { report, run } = router.frame.investigate.model;
+      saved.push({ id, text: await blob.text(), fingerprint: run.trace.header.fingerprint, verdict: report.verdict });
+    }
+    HTMLAnchorElement.prototype.click = click;
+    return saved;
+  }, bugs.map(({ run }) => run.id));
+  await close();
+  const pathOf = (id) => join(out, `exhibit_${id}.scenario`);
+  for (const { id, text } of exhibits) writeFileSync(pathOf(id), text);
+  const { stdout, status } = spawnSync(whitewater, ['run', '--json', ...exhibits.map(({ id }) => pathOf(id))],
+    { encoding: 'utf8', maxBuffer: 2 ** 26 });
+  const results = stdout.trim().split('\n').map((line) => JSON.parse(line)).filter(({ fingerprint }) => fingerprint);
+  assert.deepEqual(results.map(({ fingerprint, verdict }) => [BigInt(`0x${fingerprint.replace('0x', '')}`), verdict]),
+    exhibits.map(({ fingerprint, verdict }) => [BigInt(fingerprint), verdict]));
+  assert.notEqual(status, 0);
+});
+
+test('a dropped scenario, its trace, and its own page name the lines of the file', async () => {
+  const text = ['nodes 3', 'raft reads local', '', '', '', '# Strand the leader.', 'elect n1', 'c1 put x 1 -> ok',
+    'partition n1 | n2 n3', 'elect n2', 'c1 put x 2 via n2 -> ok', 'c1 get x via n1', ''].join('\n');
+  const { page, close } = await open(chromium, pageOfText('state_lines', text));
+  const shown = () => page.evaluate(() => {
+    const { report, run } = window.whitewater.app.model;
+    const lines = [...run.kinds.of('step')].map((seq) => run.trace.events.a[seq]).filter(Boolean);
+    return { lines, faults: report.faults, words: document.querySelector('.faults')?.textContent };
+  });
+  const own = await shown();
+  assert.deepEqual(own.lines, [7, 8, 9, 10, 11, 12]);
+  assert.match(own.words, /n2 n3' \(line 9\)/);
+  await show(page, 'watch');
+  await show(page, 'investigate');
+  assert.deepEqual((await shown()).lines, own.lines, 'after Watch');
+
+  await drop(page, 'my run.scenario', Buffer.from(text));
+  await page.waitForSelector('[data-view=watch][aria-pressed=true]');
+  await show(page, 'investigate');
+  assert.deepEqual(await shown(), own, 'the scenario');
+  await download(page, '#save');
+  assert.match(await message(page), /whitewater run 'my run.scenario'$/);
+
+  const trace = join(out, 'state_lines.trace');
+  spawnSync(whitewater, ['run', join(out, 'state_lines.scenario'), '--trace', trace]);
+  await drop(page, 'lines.trace', readFileSync(trace));
+  await page.waitForFunction(() => location.hash.includes('lines.trace'));
+  assert.deepEqual(await shown(), own, 'the trace');
+  await close();
 });
 
 test('a reload returns to the moment of a pause', async () => {

@@ -107,7 +107,7 @@ export class Script {
 
   // Sets a statement of the setup that has one value, such as `seed`, or removes it.
   set(statement: string, value: string | undefined): Script {
-    const old = this.lines.find(({ text }) => partsOf(text).code.split(/\s/, 1)[0] === statement);
+    const old = this.lineWith(statement);
     if (value === undefined)
       return old ? new Script(this.lines.filter((line) => line !== old)) : this;
     const code = `${statement} ${value}`;
@@ -117,6 +117,21 @@ export class Script {
     const above = this.setupEnd === 0 && at > 0 ? [newLine('')] : [];
     const added = [...above, newLine(this.aligned(code)), ...gap];
     return new Script([...this.lines.slice(0, at), ...added, ...this.lines.slice(at)]);
+  }
+
+  // Makes a plain `whitewater run` use this seed. No line moves unless it has to.
+  withSeed(seed: string): Script {
+    return (this.seed ?? '1') === seed ? this : this.set('seed', seed);
+  }
+
+  // Turns a statement of the setup into a comment, so that the other lines keep their numbers.
+  commentOut(statement: string): Script {
+    const old = this.lineWith(statement);
+    return new Script(this.lines.map((line) => (line === old ? newLine(`# ${line.text}`) : line)));
+  }
+
+  private lineWith(statement: string): Line | undefined {
+    return this.lines.find(({ text }) => partsOf(text).code.split(/\s/, 1)[0] === statement);
   }
 
   // Removes everything after the first `count` steps.

@@ -10,7 +10,7 @@ import {
   type Shown,
 } from './session_edits.js';
 import { Queue } from './session_queue.js';
-import { endOfSteps, matchLines, whyDifferent } from './session_recorded.js';
+import { endOfSteps, lineInScript, whyDifferent } from './session_recorded.js';
 import { failedStep, Mistakes, Player, type Simulates } from './session_run.js';
 
 export interface Start {
@@ -58,6 +58,7 @@ const mostEvents = 3_000_000;
 export class Session {
   readOnlyReason: string | undefined;
   private shown!: Shown;
+  private recorded: Run | undefined;
   private readonly older: Shown[] = [];
   private readonly queue = new Queue();
   private readonly player: Player;
@@ -114,7 +115,7 @@ export class Session {
   async begin(): Promise<void> {
     const { scenario, seed, trace, report: json } = this.start;
     const typed = Script.from(scenario);
-    const script = typed.set('seed', seed);
+    const script = typed.withSeed(seed);
     const run = this.start.run ?? (trace && new Run(await readTrace(trace)));
     if (!run) {
       const end = Math.min(this.start.end ?? 0, script.limit);
@@ -124,8 +125,9 @@ export class Session {
       });
       return this.replace({ ...played, until, end, isEdited: this.start.end !== undefined });
     }
-    const report = matchLines(run, parseReport(json ?? '', run), script);
+    const report = parseReport(json ?? '', run);
     const { fingerprint } = run.trace.header;
+    this.recorded = run;
     const until = endOfSteps(run);
     this.replace({ script, run, report, fingerprint, until, end: 0, isEdited: false });
     void this.queue.next(() => this.verify());
@@ -201,8 +203,14 @@ export class Session {
     });
   }
 
+  // Returns where `text` has the step that the run gives this line.
+  lineInText(line: number): number {
+    const { run, script } = this.shown;
+    return run === this.recorded ? lineInScript(run, script, line) : line;
+  }
+
   remove(line: number): Promise<Outcome> {
-    const id = this.shown.script.idOfLine(line);
+    const id = this.shown.script.idOfLine(this.lineInText(line));
     return this.perform((shown) => changeScript(this.player, shown, shown.script.remove(id)));
   }
 

@@ -1,6 +1,5 @@
 // Prepares a recorded run for gestures.
 import { readTrace } from '../engine/read.js';
-import type { Report } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import { escapeUnsafe } from '../engine/text.js';
 import type { Events } from '../engine/trace.js';
@@ -15,19 +14,11 @@ export function endOfSteps(run: Run): number {
   return time[closing ?? run.last];
 }
 
-// Makes the lines in the run and its report those of `script`. They are those of the original file,
-// but the trace contains the scenario in its usual format.
-export function matchLines(run: Run, report: Report, script: Script): Report {
-  const { a } = run.trace.events;
-  const lines = new Map<number, number>();
-  startedSteps(run).forEach((seq, i) => {
-    const line = script.steps[i]?.line ?? 0;
-    lines.set(a[seq], line);
-    a[seq] = line;
-  });
-  const findings = report.findings.map((finding) =>
-    ({ ...finding, line: lines.get(finding.line) ?? 0 }));
-  return { ...report, findings };
+// Returns the line of `script` for a step's line in a recorded run. The run has the lines of the
+// original file, but its trace contains the scenario in its usual format.
+export function lineInScript(run: Run, script: Script, line: number): number {
+  const lines = new Set(startedSteps(run).map((seq) => run.trace.events.a[seq]));
+  return script.steps[[...lines].indexOf(line)]?.line ?? 0;
 }
 
 // Returns why the simulator doesn't repeat a recorded run, or undefined if it does.

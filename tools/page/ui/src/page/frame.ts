@@ -306,7 +306,7 @@ export class Frame implements WatchHost {
 
   editAsText(line?: number): void {
     this.watch?.playback.pause();
-    if (this.session) this.editor.open(this.session, line);
+    if (this.session) this.editor.open(this.session, line && this.session.lineInText(line));
   }
 
   help(): void {
@@ -376,7 +376,7 @@ export class Frame implements WatchHost {
 
   // Returns the scenario as it was opened, with the seed of its run.
   private get original(): string {
-    return Script.from(this.opening.scenario).set('seed', this.opening.seed).text;
+    return Script.from(this.opening.scenario).withSeed(this.opening.seed).text;
   }
 
   async save(): Promise<void> {
@@ -386,9 +386,11 @@ export class Frame implements WatchHost {
     if (session && (state.end !== undefined || (state.part === undefined && !opening.run)))
       ({ text } = await (state.view === 'watch' ? session.save() : session.whole()));
     const name = opening.file.split('/').pop() || 'run.scenario';
+    // With `must`, the command would try a range of seeds, and call the violation a success.
+    text = Script.from(text).commentOut('must').text;
     saveFile(name, state.attempt ? withoutNotes(text) : text);
     const option = opening.run?.trace.header.raft ? ', and name its Raft with --raft' : '';
-    this.showMessage(`Saved. Repeat it with: whitewater run ${name}${option}`);
+    this.showMessage(`Saved. Repeat it with: whitewater run ${shellWord(name)}${option}`);
   }
 
   // Shares the state with its scenario, because the receiver has neither this file nor its version.
@@ -421,6 +423,10 @@ export class Frame implements WatchHost {
       void this.writeAddress();
     }, addressPause);
   }
+}
+
+function shellWord(text: string): string {
+  return /^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 function showTitle(name: string): void {

@@ -35,7 +35,7 @@ const lastStep = 'wait 1us';
 export async function rehearse(player: Player, text: string, seed: string): Promise<Rehearsed> {
   const lesson = readLesson(text);
   const typed = Script.from(text);
-  const script = typed.set('seed', seed);
+  const script = typed.withSeed(seed);
   const rehearsal = new Rehearsal(player, typed);
   const played = await rehearsal.play(script);
   const names = [...played.run.servers, ...played.run.clients].map(nameOf);
