@@ -12,7 +12,7 @@ import { canonical, converted, out, root, view, whitewater } from './support.mjs
 const { Damage, Run, eventText, noReport, openRecording, readTrace } =
   await engine(['live/recording']);
 const module = await simulator();
-const working = { judge: async (bytes) => module.judge(bytes) };
+const working = { judge: async (bytes) => module.judge(bytes), run: async (request) => module.run(request) };
 const missing = { judge: () => Promise.reject(new Error('no worker')) };
 
 const stored = (name) => join(root, 'tests/stored/traces', name);
@@ -51,6 +51,9 @@ test('if it can’t be judged, a trace opens with a warning', async () => {
   const run = new Run(old.trace);
   assert.match(eventText(run, run.kinds.of('members')[0]), /n1 n2 n3, learners n4$/);
   assert.match((await opened(missing, converted('lost_write'))).warning, /isn’t explained/);
+  const judged = await opened({ ...working, run: missing.judge }, converted('lost_write'));
+  assert.match(judged.warning, /which faults the failure needs: no worker.*whitewater view/);
+  assert.ok(JSON.parse(judged.report).explanation.length > 0);
   const bytes = new Uint8Array(converted('lost_write'));
   const whole = await openRecording(missing, { bytes, report: '{"verdict":"safety"}' });
   assert.equal(whole.warning, undefined, 'it came with its report');

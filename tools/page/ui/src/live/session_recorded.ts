@@ -45,5 +45,5 @@ function areSame(recorded: Events, repeated: Events): boolean {
     recorded[name].every((value, seq) => value === repeated[name][seq]));
 }
 
-const sameNumber = (a: string, b: string) =>
+export const sameNumber = (a: string, b: string): boolean =>
   a.replace(/^0x/, '').padStart(16, '0') === b.replace(/^0x/, '').padStart(16, '0');
