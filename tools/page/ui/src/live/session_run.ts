@@ -61,7 +61,9 @@ export class Player {
   }
 
   private ask(script: Script, options: PlayOptions, signal?: AbortSignal): Promise<RunAnswer> {
-    const { text: scenario, seed } = script;
+    const { text: scenario } = script;
+    // If the seed is no number, the simulator reports that mistake with its line.
+    const seed = /^\d+$/.exec(script.seed ?? '')?.[0];
     return this.simulator.run({ scenario, seed, file: this.file, ...options }, signal);
   }
 
