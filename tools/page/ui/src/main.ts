@@ -111,7 +111,10 @@ async function open(simulator: Simulator, file: File): Promise<void> {
 
 function listen(simulator: Simulator): void {
   const input = byId('file') as HTMLInputElement;
-  input.addEventListener('change', () => input.files?.[0] && void open(simulator, input.files[0]));
+  input.addEventListener('change', () => {
+    if (input.files?.[0]) void open(simulator, input.files[0]);
+    input.value = ''; // so that the same file can be opened again
+  });
   document.addEventListener('dragover', (event) => event.preventDefault());
   document.addEventListener('drop', (event) => {
     event.preventDefault();

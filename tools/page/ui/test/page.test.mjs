@@ -254,8 +254,6 @@ test('the keyboard alone is enough to use the page', async () => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('m');
   await page.keyboard.type('seen');
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
   await settled(page);
   assert.deepEqual(await page.evaluate(() => window.whitewater.app.model.view.notes.map((n) => n.text)), ['seen']);
   assert.deepEqual(problems.errors, []);

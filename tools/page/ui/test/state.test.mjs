@@ -126,10 +126,17 @@ async function drop(page, name, bytes) {
 async function writeNote(page, text) {
   await page.click('#tab-notes');
   await page.fill('#note', text);
-  await page.click('#inspector-body button.plain');
   await settled(page);
 }
 const notesOf = (page) => page.evaluate(() => window.whitewater.app.model.view.notes.map(({ text }) => text));
+
+// Does something that makes the page ask a question, and answers it. Returns the question.
+async function answer(page, reply, action) {
+  const [question] = await Promise.all([
+    page.waitForEvent('dialog').then((dialog) => dialog[reply]().then(() => dialog.message())), action()]);
+  await settled(page);
+  return question;
+}
 
 // Does one random thing that a user can do in Watch.
 async function gesture(page, below) {
@@ -198,6 +205,7 @@ test('each saved exhibit fails with the same fingerprint in a plain run', async 
   const { page, close } = await sandbox();
   const exhibits = await page.evaluate(async (ids) => {
     const { router } = window.whitewater;
+    document.body.style.display = 'none'; // drawing would take most of the time
     // Browsers block a flood of downloads, so this takes each file from its link.
     const { createObjectURL } = URL;
     const { click } = HTMLAnchorElement.prototype;
@@ -206,10 +214,10 @@ test('each saved exhibit fails with the same fingerprint in a plain run', async 
     HTMLAnchorElement.prototype.click = () => {};
     const saved = [];
     for (const id of ids) {
-      await router.follow(`#run=${id}&view=investigate`);
+      await router.follow(`#run=${id}&t=0`);
       await router.frame.save();
-      const { report, run } = router.frame.investigate.model;
-      saved.push({ id, text: await blob.text(), fingerprint: run.trace.header.fingerprint, verdict: report.verdict });
+      const { fingerprint, report } = await router.frame.session.whole(); // as Investigate shows it
+      saved.push({ id, text: await blob.text(), fingerprint, verdict: report.verdict });
     }
     HTMLAnchorElement.prototype.click = click;
     return saved;
@@ -219,9 +227,8 @@ test('each saved exhibit fails with the same fingerprint in a plain run', async 
   for (const { id, text } of exhibits) writeFileSync(pathOf(id), text);
   const { stdout, status } = spawnSync(whitewater, ['run', '--json', ...exhibits.map(({ id }) => pathOf(id))],
     { encoding: 'utf8', maxBuffer: 2 ** 26 });
-  const results = stdout.trim().split('\n').map((line) => JSON.parse(line)).filter(({ fingerprint }) => fingerprint);
-  assert.deepEqual(results.map(({ fingerprint, verdict }) => [BigInt(`0x${fingerprint.replace('0x', '')}`), verdict]),
-    exhibits.map(({ fingerprint, verdict }) => [BigInt(fingerprint), verdict]));
+  const outcomeOf = ({ fingerprint, verdict }) => `${fingerprint.replace('0x', '')} ${verdict}`;
+  assert.deepEqual(stdout.trim().split('\n').map((line) => outcomeOf(JSON.parse(line))), exhibits.map(outcomeOf));
   assert.notEqual(status, 0);
 });
 
@@ -322,7 +329,7 @@ test('a dropped trace can’t be restored, and its note doesn’t move to anothe
   await close();
 });
 
-test('a note survives Watch, a reload, and Share, but not a change of its run', async () => {
+test('a note survives Watch, a reload, and Share, and goes only after a question', async () => {
   const { page, close } = await sandbox();
   await show(page, 'investigate');
   await writeNote(page, 'look & see');
@@ -333,10 +340,70 @@ test('a note survives Watch, a reload, and Share, but not a change of its run', 
     await show(tab, 'investigate');
     assert.deepEqual(await notesOf(tab), ['look & see']);
   }
+  await page.click('#tab-notes');
+  await page.fill('#note', '');
+  await page.keyboard.type('half a thought', { delay: 5 });
+  await page.click('#tab-event');
+  const dropOther = () => drop(page, 'other.scenario', Buffer.from('nodes 3\nwait 1s\n'));
+  assert.match(await answer(page, 'dismiss', dropOther), /other.scenario, and lose your notes/);
   await show(page, 'watch');
-  await act(page, 'crash n1');
-  assert.match(await message(page), /notes were removed/);
+  assert.match(await answer(page, 'dismiss', () => act(page, 'crash n1')), /lose your notes/);
+  await show(page, 'investigate');
+  assert.deepEqual(await notesOf(page), ['half a thought']);
+  await show(page, 'watch');
+  await answer(page, 'accept', () => act(page, 'crash n1'));
+  await show(page, 'investigate');
+  assert.deepEqual(await notesOf(page), []);
+  await answer(page, 'accept', dropOther); // about the added step
+  await page.waitForSelector('#title:text("other.scenario")');
   await other.close();
+  await close();
+});
+
+test('Edit as text asks before it discards a text, and names the line of a wrong seed', async () => {
+  const { page, close } = await sandbox();
+  await page.getByRole('button', { name: 'Edit as text' }).click();
+  await page.fill('.w-editor textarea', 'nodes 3\nseed abc\n');
+  for (const leave of [() => page.keyboard.press('Escape'), () => page.keyboard.press('Escape'),
+    () => page.getByRole('button', { name: 'Cancel' }).click(), () => drop(page, 'a.scenario', Buffer.from('nodes 3\nwait 1s\n'))]) {
+    await answer(page, 'dismiss', leave);
+    assert.ok(await page.isVisible('.w-editor'));
+  }
+  await page.getByRole('button', { name: 'Run it' }).click();
+  assert.match(await page.textContent('#w-mistakes li'), /^line 2 .*'abc'/);
+  await answer(page, 'accept', () => page.keyboard.press('Escape'));
+  assert.ok(await page.isHidden('.w-editor'));
+  await close();
+});
+
+test('a note stays with its run of a lesson', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'lesson=replication&view=investigate' });
+  await writeNote(page, 'about the story');
+  await show(page, 'watch');
+  await page.click('.t-dots button:last-child');
+  await page.waitForSelector('.t-card[data-phase=task]');
+  await page.click('.t-dots button:first-child');
+  await page.waitForSelector('.t-card[data-phase=note]');
+  await show(page, 'investigate');
+  assert.deepEqual(await notesOf(page), ['about the story']);
+  await close();
+});
+
+test('a lesson starts when its last mistake is corrected in Edit as text', async () => {
+  const { page, close } = await sandbox();
+  await drop(page, 'a.scenario', Buffer.from(lesson.replace('point: n1', 'point: n7')));
+  await page.waitForSelector('#title:text("a.scenario")');
+  await atRest(page);
+  await page.getByRole('button', { name: 'Edit as text' }).click();
+  await page.fill('.w-editor textarea', lesson.replace('point: n1', 'point: n8'));
+  await page.getByRole('button', { name: 'Run it' }).click();
+  assert.match(await page.textContent('#w-mistakes li'), /^line 12 'n8' is no server/);
+  await page.fill('.w-editor textarea', lesson);
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.waitForSelector('.t-card:has-text("n1 leads.")');
+  assert.ok(await page.isHidden('#toast.shown'));
+  await reload(page);
+  await page.waitForSelector('.t-card:has-text("n1 leads.")');
   await close();
 });
 

@@ -13,7 +13,7 @@ async function newTab(browser, { viewport, colorScheme, hasTouch, isMobile }) {
 
 // Removes what a test has left in a tab.
 async function clear({ page, session }) {
-  for (const event of ['request', 'pageerror', 'console']) page.removeAllListeners(event);
+  for (const event of ['request', 'pageerror', 'console', 'dialog']) page.removeAllListeners(event);
   await page.goto('about:blank');
   await page.mouse.move(-1, -1);
   await session.send('Page.resetNavigationHistory');

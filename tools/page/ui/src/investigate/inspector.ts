@@ -3,7 +3,7 @@ import { byId, h } from '../drawing/dom.js';
 import { eventPanel } from './event_panel.js';
 import { type Model, type Tab, tabs } from './model.js';
 import { nodePanel } from './node_panel.js';
-import { notesPanel } from './notes_panel.js';
+import { NotesPanel } from './notes_panel.js';
 import { TimelinePanel } from './timeline_panel.js';
 import { TourPanel } from './tour_panel.js';
 import { WhyPanel } from './why_panel.js';
@@ -12,10 +12,11 @@ export class Inspector {
   readonly timeline = new TimelinePanel(this.model);
   readonly tour = new TourPanel(this.model);
   readonly why = new WhyPanel(this.model);
+  private readonly notes = new NotesPanel(this.model);
   private readonly body = byId('inspector-body');
   private readonly panels: Record<Tab, (model: Model) => Node[]> = {
     timeline: () => this.timeline.nodes, explain: () => this.tour.nodes,
-    event: eventPanel, why: () => this.why.nodes(), node: nodePanel, notes: notesPanel,
+    event: eventPanel, why: () => this.why.nodes(), node: nodePanel, notes: () => this.notes.nodes,
   };
   private readonly buttons = tabs.filter((tab) => tab !== 'explain' || this.tour.steps.length > 0)
     .map((tab, i) => h('button', {
@@ -39,10 +40,12 @@ export class Inspector {
   }
 
   render(): void {
-    const { tab, seq, node, notes } = this.model.view;
-    // The two lists keep their elements. The other panels are built again for each event.
-    const list = tab === 'timeline' ? this.timeline : tab === 'explain' ? this.tour : undefined;
-    const key = list ? tab : JSON.stringify([tab, seq, node, notes]);
+    const { tab, seq, node } = this.model.view;
+    // The three lists keep their elements. The other panels are built again for each event.
+    const lists: Partial<Record<Tab, { show(): void }>> =
+      { timeline: this.timeline, explain: this.tour, notes: this.notes };
+    const list = lists[tab];
+    const key = list ? tab : JSON.stringify([tab, seq, node]);
     if (key !== this.shown) this.fill(tab);
     this.shown = key;
     list?.show();

@@ -34,6 +34,11 @@ export interface Outcome {
   problems?: Problem[]; // the mistakes in a text
 }
 
+// Why nothing changed, or empty if the change was made.
+export type Refusal = Pick<Outcome, 'problem' | 'problems'>;
+
+export const unchanged: Refusal = { problem: 'The run stays as it was.' };
+
 export interface Judged {
   report: Report;
   run: Run;
@@ -69,7 +74,10 @@ export class Session {
   private newest: { asked: number; at: number } | undefined; // the times of the last act()
   private prepared: Prepared | undefined;
 
-  constructor(private readonly simulator: Simulates, private readonly start: Start) {
+  // `mayChange` is asked before each change and each undo, and can refuse it.
+  constructor(
+    private readonly simulator: Simulates, private readonly start: Start,
+    private readonly mayChange = (): boolean => true) {
     this.player = new Player(simulator, start.file);
   }
 
@@ -228,6 +236,7 @@ export class Session {
   // Returns to the run before the last change.
   undo(): Promise<void> {
     return this.queue.next(async () => {
+      if (!this.mayChange()) return;
       this.newest = undefined;
       const shown = this.older.pop();
       if (shown) this.replace(shown);
@@ -281,6 +290,7 @@ export class Session {
     return this.queue.next(async () => {
       const refusal = { removed: 0, leftOut: [] };
       if (this.readOnlyReason !== undefined) return { ...refusal, problem: this.readOnlyReason };
+      if (!this.mayChange()) return { ...refusal, ...unchanged };
       try {
         const before = this.shown;
         const { shown, ...outcome } = await make(withoutMust(before), before);
@@ -289,8 +299,7 @@ export class Session {
         this.replace(shown);
         return outcome;
       } catch (error) {
-        const problems = error instanceof Mistakes ? error.problems : undefined;
-        return { ...refusal, problem: messageOf(error), problems };
+        return { ...refusal, ...problemOf(error) };
       }
     });
   }
@@ -323,6 +332,11 @@ function withoutMust(shown: Shown): Shown {
 
 function totalEvents(list: Shown[]): number {
   return list.reduce((sum, { run }) => sum + run.last, 0);
+}
+
+export function problemOf(error: unknown): Refusal {
+  const problems = error instanceof Mistakes ? error.problems : undefined;
+  return { problem: messageOf(error), problems };
 }
 
 function messageOf(error: unknown): string {

@@ -10,7 +10,7 @@ import { App } from '../investigate/app.js';
 import { Model, type View } from '../investigate/model.js';
 import { fromHash, notesToHash, toHash } from '../investigate/url.js';
 import { Script } from '../live/script.js';
-import { Session, type Start } from '../live/session.js';
+import { problemOf, type Refusal, Session, type Start, unchanged } from '../live/session.js';
 import { whyDifferent } from '../live/session_recorded.js';
 import { Mistakes, Player, type Simulates } from '../live/session_run.js';
 import { isLesson, withoutNotes } from '../tour/lesson.js';
@@ -60,13 +60,7 @@ export class Frame implements WatchHost {
   private entered: { time: number; seq: number } | undefined; // where Investigate was opened
   private visit = 0; // counts the runs and pages that people have opened
   watch: Watch | undefined;
-  private readonly editor = new TextEditor({
-    apply: async (work) => {
-      const outcome = await this.watch!.change(work);
-      if (this.whyNotWatch()) await this.refuseWatch();
-      return outcome;
-    },
-  });
+  private readonly editor = new TextEditor({ apply: (text) => this.runText(text) });
 
   constructor(private readonly host: FrameHost) {
     const on = (id: string, act: () => void) => byId(id).addEventListener('click', act);
@@ -81,6 +75,9 @@ export class Frame implements WatchHost {
     for (const button of byId('views').querySelectorAll('button'))
       button.addEventListener('click', () => void this.show(button.dataset.view as ViewName));
     document.addEventListener('keydown', (event) => this.key(event));
+    addEventListener('beforeunload', (event) => {
+      if (this.editor.hasChanges || this.hasNotesOnDropped) event.preventDefault();
+    });
   }
 
   get theme(): Theme {
@@ -130,11 +127,13 @@ export class Frame implements WatchHost {
     });
     if (visit !== this.visit) return true;
     if (!lesson) return false;
+    const notesByText = new Map<string | undefined, View['notes']>(); // of each run of the lesson
     const load = async (text: string, time: number, end?: number) => {
       const isCurrent = this.beginVisit();
+      notesByText.set(this.session?.text, this.notes);
       this.start = { name: lesson.title, file, scenario: text, seed: lesson.seed, end };
       this.session = undefined;
-      this.notes = [];
+      this.notes = notesByText.get(text) ?? [];
       await this.show('watch', time);
       return isCurrent() ? this.session : undefined;
     };
@@ -197,7 +196,7 @@ export class Frame implements WatchHost {
 
   private async showWatch(time: number): Promise<void> {
     if (!this.session) {
-      const session = new Session(this.host.simulator, this.start);
+      const session = new Session(this.host.simulator, this.start, () => this.mayChange());
       const { visit } = this;
       await session.begin().catch((problem) => this.refuse(problem));
       await session.show(time);
@@ -223,9 +222,27 @@ export class Frame implements WatchHost {
   }
 
   private edited(): void {
-    if (this.notes.length > 0) showProblem('The run has changed, so its notes were removed.');
     this.notes = [];
     this.moved();
+  }
+
+  // Notes name events by their numbers, which mean something else in another run.
+  private mayChange(): boolean {
+    return this.notes.length === 0 || confirm('Change the run, and lose your notes on it?');
+  }
+
+  // The address has such notes, but can't restore the trace that they are about.
+  private get hasNotesOnDropped(): boolean {
+    return this.notes.length > 0 && Boolean(this.opening.dropped);
+  }
+
+  // Asks the user before a file takes the place of notes, steps, or typed text.
+  mayOpen(file: string): boolean {
+    const hasWork = this.editor.hasChanges || this.hasNotesOnDropped ||
+      (this.isShown && (this.notes.length > 0 || this.state.end !== undefined));
+    if (hasWork && !confirm(`Open ${file}, and lose your notes and changes?`)) return false;
+    this.editor.close();
+    return true;
   }
 
   // Says what is wrong with a scenario from a file or a link.
@@ -307,6 +324,27 @@ export class Frame implements WatchHost {
   editAsText(line?: number): void {
     this.watch?.playback.pause();
     if (this.session) this.editor.open(this.session, line && this.session.lineInText(line));
+  }
+
+  // Runs the text of the editor. A lesson starts from its beginning, unless it is already running.
+  private async runText(text: string): Promise<Refusal> {
+    const session = this.session!;
+    if (this.tour || !isLesson(text)) {
+      const outcome = await this.watch!.change(session.edit(text));
+      if (this.whyNotWatch()) await this.refuseWatch();
+      return outcome;
+    }
+    const { file, name, origin } = this.opening;
+    const seed = Script.from(text).seed ?? session.seed;
+    try {
+      await rehearse(new Player(this.host.simulator, file), text, seed);
+    } catch (error) {
+      return problemOf(error);
+    }
+    if (!this.mayChange()) return unchanged;
+    showToast(''); // it may name the mistake that is now corrected
+    await this.open({ name, file, origin, scenario: text, seed });
+    return {};
   }
 
   help(): void {

@@ -64,9 +64,10 @@ export class Router {
   }
 
   // Shows a file of the user.
-  open(opening: Opening): Promise<void> {
+  async open(opening: Opening): Promise<void> {
+    if (!this.frame.mayOpen(opening.dropped ?? opening.file)) return;
     if (opening.dropped) this.dropped = opening;
-    return this.frame.open(opening);
+    await this.frame.open(opening);
   }
 
   // Shows what the URL names. If that can't be restored, says why, and shows the file's own run or

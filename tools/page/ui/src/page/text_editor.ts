@@ -1,9 +1,9 @@
 // The dialog “Edit as text”: the scenario as a file, with its mistakes marked by line and column.
 import { h } from '../drawing/dom.js';
-import type { Outcome, Session } from '../live/session.js';
+import type { Refusal, Session } from '../live/session.js';
 
 export interface EditorActions {
-  apply(work: Promise<Outcome>): Promise<Outcome>;
+  apply(text: string): Promise<Refusal>;
 }
 
 export class TextEditor {
@@ -12,7 +12,7 @@ export class TextEditor {
   });
   private readonly mistakes = h('ul', { id: 'w-mistakes', 'aria-live': 'assertive' });
   private readonly dialog: HTMLDialogElement;
-  private session: Session | undefined;
+  private original = ''; // the text before the user typed
 
   constructor(private readonly actions: EditorActions) {
     this.dialog = h('dialog', { class: 'w-editor', 'aria-labelledby': 'w-editor-title' },
@@ -25,13 +25,28 @@ export class TextEditor {
     this.text.addEventListener('keydown', (event) => {
       if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) void this.apply();
     });
+    // A page can't always prevent Escape from closing a dialog, so it opens the dialog again.
+    this.dialog.addEventListener('close', () => {
+      if (!this.hasChanges) return;
+      if (confirm('Discard your changes to the text?')) this.close();
+      else this.dialog.showModal();
+    });
     document.body.append(this.dialog);
+  }
+
+  get hasChanges(): boolean {
+    return this.text.value !== this.original;
+  }
+
+  // Closes the dialog without a question.
+  close(): void {
+    this.original = this.text.value;
+    this.dialog.close();
   }
 
   // Opens the text, with the cursor at `line`.
   open(session: Session, line = 1): void {
-    this.session = session;
-    this.text.value = session.text;
+    this.text.value = this.original = session.text;
     this.text.readOnly = session.readOnlyReason !== undefined;
     this.mistakes.replaceChildren();
     this.dialog.showModal();
@@ -48,8 +63,8 @@ export class TextEditor {
   }
 
   private async apply(): Promise<void> {
-    const outcome = await this.actions.apply(this.session!.edit(this.text.value));
-    if (!outcome.problem) return this.dialog.close();
+    const outcome = await this.actions.apply(this.text.value);
+    if (!outcome.problem) return this.close();
     const problems = outcome.problems ?? [];
     this.mistakes.replaceChildren(...problems.map(({ line, column, message, hint }) => h('li', {},
       line > 0 && h('button', { class: 'plain', click: () => this.select(line, column) },
