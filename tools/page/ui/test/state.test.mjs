@@ -209,15 +209,15 @@ test('each saved exhibit fails with the same fingerprint in a plain run', async 
     // Browsers block a flood of downloads, so this takes each file from its link.
     const { createObjectURL } = URL;
     const { click } = HTMLAnchorElement.prototype;
-    let blob;
-    URL.createObjectURL = (contents) => createObjectURL((blob = contents));
+    const blobs = [];
+    URL.createObjectURL = (blob) => blobs.push(blob) && createObjectURL(blob);
     HTMLAnchorElement.prototype.click = () => {};
     const saved = [];
     for (const id of ids) {
       await router.follow(`#run=${id}&t=0`);
       await router.frame.save();
       const { fingerprint, report } = await router.frame.session.whole(); // as Investigate shows it
-      saved.push({ id, text: await blob.text(), fingerprint, verdict: report.verdict });
+      saved.push({ id, text: await blobs.at(-1).text(), fingerprint, verdict: report.verdict });
     }
     HTMLAnchorElement.prototype.click = click;
     return saved;

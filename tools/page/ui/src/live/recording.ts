@@ -49,7 +49,8 @@ async function withTestedFaults(
   const answer = await simulator.run({
     scenario: header.scenario, file: header.scenario_file, seed: String(header.seed), explain: true,
   });
-  if (answer.problems.length > 0 || !sameNumber(answer.fingerprint, header.fingerprint)) return json;
+  const isSame = answer.problems.length === 0 && sameNumber(answer.fingerprint, header.fingerprint);
+  if (!isSame) return json;
   const { faults, findings }: Report = JSON.parse(answer.report);
   if (findings[0]?.id !== report.findings[0]?.id) throw new Error('it was run with other options');
   // The header has the scenario in its usual format, but the steps have the lines of the file.

@@ -278,6 +278,10 @@ export class Session {
     return this.queue.next(async () => {
       if (this.readOnlyReason !== undefined)
         return { name, text: this.text, fingerprint: this.shown.fingerprint };
+      // An unchanged scenario needs no closing `at` if its own steps outlast what has been shown.
+      const own = this.isEdited ? undefined : await this.player.play(this.shown.script, {});
+      if (own && this.end <= endOfSteps(own.run))
+        return { name, text: this.text, fingerprint: own.fingerprint };
       const { text, fingerprint } = await finishAsShown(this.player, this.shown);
       return { name, text, fingerprint };
     });
