@@ -23,6 +23,7 @@ before(async () => {
 after(() => chromium?.close());
 
 const drop = (page, text) => page.evaluate((contents) => {
+  window.confirm = () => true; // an earlier test may have left its steps in this tab
   const dataTransfer = new DataTransfer();
   dataTransfer.items.add(new File([contents], 'pause.scenario'));
   document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
