@@ -4,7 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { axeFindings, browser, open, out, pageOf, root, settled, startPage, whitewater } from './support.mjs';
+import {
+  axeFindings, browser, open, out, pageOf, pageOfText, root, settled, startPage, whitewater,
+} from './support.mjs';
 import { tour } from './tour_claims.mjs';
 import { check, heading, make, press, reach, skip, timeOf } from './tour_reader.mjs';
 
@@ -147,7 +149,7 @@ test('with motion, the run plays to a note or the goal and waits; keys turn the 
 });
 
 test('the manual’s lesson opens from --html, after a reload, and from Share', async () => {
-  const [scenario, shared] = [join(out, 'pause.scenario'), join(out, 'pause_shared.html')];
+  const scenario = join(out, 'pause.scenario');
   writeFileSync(scenario, example);
   const { page, close } = await open(chromium, pageOf(scenario), { hash: null });
   await page.reload();
@@ -160,11 +162,71 @@ test('the manual’s lesson opens from --html, after a reload, and from Share', 
   await make(page, 'skip');
   await make(page, 'n1 Resume');
   assert.ok(await skip(page));
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, '#share')]);
-  await download.saveAs(shared);
-  await page.goto(`file://${shared}`);
+  await openShared(page, 'pause_shared.html');
   await page.waitForSelector('.t-card:has-text("You did it.")');
   assert.equal(await page.locator('.t-dots button').count(), 3);
+  await close();
+});
+
+const listed = (page) => page.locator('.w-steps .w-words:visible').allTextContents();
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+async function openShared(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, '#share')]);
+  await download.saveAs(join(out, name));
+  await page.goto(`file://${join(out, name)}`);
+}
+
+test('a student’s steps are listed, survive a note, and can be undone and replayed', async () => {
+  const { page, problems, close } = await open(chromium, pageOfText('steps', example), { hash: 'part=2', isExact: true });
+  const steps = ['n3 crashes', 'n1 resumes'];
+  await reach(page, 'task');
+  await solve(page, ['n3 Crash', 'n1 Resume']);
+  assert.deepEqual(await listed(page), steps);
+  await press(page, '.t-back');
+  await reach(page, 'note');
+  await press(page, '.t-next');
+  await reach(page, 'solved');
+  await button(page, 'Undo').click();
+  await reach(page, 'task');
+  assert.deepEqual(await listed(page), steps.slice(0, 1));
+  await solve(page, ['n1 Resume']);
+  await press(page, '.t-reset');
+  await reach(page, 'task');
+  assert.deepEqual(await listed(page), []);
+  await button(page, 'Undo').click();
+  await page.waitForSelector('.w-step');
+  await press(page, '.t-back');
+  await reach(page, 'note');
+  await openShared(page, 'steps_shared.html');
+  await reach(page, 'note');
+  await press(page, '.t-next');
+  await reach(page, 'solved');
+  assert.deepEqual(await listed(page), steps);
+  await button(page, 'Replay').click();
+  await reach(page, 'task');
+  assert.equal(await page.locator('.w-step.w-later').count(), 2);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await reach(page, 'solved');
+  assert.deepEqual(problems.errors, []);
+  await close();
+});
+
+test('a shared solution is that run, and never counts as the student’s', async () => {
+  const { page, close } = await open(chromium, pageOfText('solution', example), { hash: 'part=2', isExact: true });
+  await reach(page, 'task');
+  await make(page, 'n3 Crash');
+  for (const _ of ['hint', 'solution']) await press(page, '.t-tools .t-help');
+  await reach(page, 'solved');
+  await openShared(page, 'solution_shared.html');
+  await check(page, ['one way to do it', 'n1: follower']);
+  assert.equal(await page.textContent('.w-steps h2'), 'The solution');
+  assert.deepEqual(await listed(page), ['n1 resumes']);
+  await press(page, '#watch .w-spot[data-node="2"]');
+  assert.match(await page.textContent('#toast.shown'), /This is the solution/);
+  await button(page, 'Back to task').click();
+  await reach(page, 'task');
+  assert.deepEqual(await listed(page), ['n3 crashes']);
   await close();
 });
 

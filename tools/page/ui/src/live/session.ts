@@ -233,6 +233,15 @@ export class Session {
     return this.perform((shown) => replaceText(this.player, shown, text, this.seed));
   }
 
+  // Goes back to a scenario without the user's steps, and to `end` (µs). Undo restores the steps.
+  startOver(text: string, end: number): Promise<Outcome> {
+    return this.perform(async (shown) => {
+      const rewound = { ...shown, end, until: horizon(end) };
+      const change = await replaceText(this.player, rewound, text, this.seed);
+      return { ...change, shown: { ...change.shown, isEdited: false } };
+    });
+  }
+
   // Returns to the run before the last change.
   undo(): Promise<void> {
     return this.queue.next(async () => {

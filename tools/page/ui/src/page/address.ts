@@ -15,6 +15,7 @@ export interface PageState {
   origin?: string; // identifies the content of the file that the run came from
   part?: number; // the index of the lesson's note or task
   attempt?: string; // the scenario with the steps that the student has added in that task
+  isSolution?: boolean; // the task's solution is shown
   end?: number; // only if the user has changed the run: the last moment that was shown (µs)
   view?: ViewName;
   time?: number; // µs
@@ -42,6 +43,7 @@ export async function stateIn(hash: string): Promise<PageState | undefined> {
     run: text('run'), lesson: text('lesson'), scenario, name: text('name'),
     seed: seedIn(text('seed') ?? ''), dropped: text('dropped'), origin: text('of'),
     part: number('part'), attempt, end: number('end'), time: number('t'),
+    isSolution: words.has('solution'),
     view: (['watch', 'investigate'] as const).find((view) => view === text('view')) ??
       (hasOptions ? 'investigate' : undefined),
     options: String(words), isEmbedded: words.has('embed'),
@@ -57,6 +59,7 @@ export async function hashOf(state: PageState): Promise<string> {
   return '#' + [
     joined({
       run, lesson, dropped, ...scenario ? { name, seed } : {}, of: origin, part,
+      solution: state.isSolution ? 1 : undefined,
       end: end && Math.ceil(end), view: state.view, t: time && Math.floor(time),
     }),
     state.options,

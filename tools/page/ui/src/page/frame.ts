@@ -15,7 +15,7 @@ import { whyDifferent } from '../live/session_recorded.js';
 import { Mistakes, Player, type Simulates } from '../live/session_run.js';
 import { isLesson, withoutNotes } from '../tour/lesson.js';
 import { rehearse } from '../tour/rehearsal.js';
-import { Tour } from '../tour/tour.js';
+import { type LessonRun, Tour } from '../tour/tour.js';
 import { Watch, type WatchHost } from '../watch/watch.js';
 import { hashOf, type PageState, type ViewName } from './address.js';
 import type { Appearance } from './appearance.js';
@@ -128,12 +128,13 @@ export class Frame implements WatchHost {
     if (visit !== this.visit) return true;
     if (!lesson) return false;
     const notesByText = new Map<string | undefined, View['notes']>(); // of each run of the lesson
-    const load = async (text: string, time: number, end?: number) => {
+    const load = async ({ end, session, text }: LessonRun, time: number) => {
       const isCurrent = this.beginVisit();
       notesByText.set(this.session?.text, this.notes);
       this.start = { name: lesson.title, file, scenario: text, seed: lesson.seed, end };
-      this.session = undefined;
-      this.notes = notesByText.get(text) ?? [];
+      this.session = session;
+      this.notes = notesByText.get(session?.text ?? text) ?? [];
+      if (session) this.watch!.open(session, time);
       await this.show('watch', time);
       return isCurrent() ? this.session : undefined;
     };
@@ -406,7 +407,7 @@ export class Frame implements WatchHost {
       name, seed, origin, view, end: edited?.end,
       ...edited && !tour ? { scenario: edited.text, seed: edited.seed }
         : { ...place, scenario: id || run ? undefined : scenario },
-      ...tour && { part: tour.index, attempt: edited?.text },
+      ...tour?.state,
       ...view === 'watch' ? { time: this.time ?? 0, options: notesToHash(this.notes) }
         : { options: toHash(this.investigate!.model) },
     };
@@ -420,13 +421,14 @@ export class Frame implements WatchHost {
   async save(): Promise<void> {
     const { opening, session, state } = this;
     let text = this.original;
-    // A lesson is saved as a lesson, and a recorded run as it was, unless the user has added steps.
-    if (session && (state.end !== undefined || (state.part === undefined && !opening.run)))
+    // A lesson is saved as a lesson, and a recorded run as it was, unless they show added steps.
+    const hasAddedSteps = session?.isEdited || state.isSolution;
+    if (session && (hasAddedSteps || (!this.tour && !opening.run)))
       ({ text } = await (state.view === 'watch' ? session.save() : session.whole()));
     const name = opening.file.split('/').pop() || 'run.scenario';
     // With `must`, the command would try a range of seeds, and call the violation a success.
     text = Script.from(text).commentOut('must').text;
-    saveFile(name, state.attempt ? withoutNotes(text) : text);
+    saveFile(name, this.tour && hasAddedSteps ? withoutNotes(text) : text);
     const option = opening.run?.trace.header.raft ? ', and name its Raft with --raft' : '';
     this.showMessage(`Saved. Repeat it with: whitewater run ${shellWord(name)}${option}`);
   }

@@ -8,6 +8,7 @@ export type Action = 'play' | 'skip' | 'help' | 'reset' | 'back' | 'next';
 export interface CardState {
   index: number; // the position of the current note in the lesson
   phase: 'moving' | 'note' | 'task' | 'solved';
+  isSolution: boolean;
   title: string;
   text: string;
   help: string;
@@ -54,6 +55,7 @@ export class Card {
   show(state: CardState): void {
     const isNewHelp = state.help !== '' && state.help !== this.words.help.textContent;
     this.element.dataset.phase = state.phase;
+    this.element.classList.toggle('t-solution', state.isSolution);
     for (const part of ['title', 'text', 'help'] as const) setText(this.words[part], state[part]);
     if (isNewHelp) this.words.help.scrollIntoView({ block: 'nearest' });
     for (const [i, dot] of this.dots.entries()) dot.ariaCurrent = i === state.index ? 'step' : null;

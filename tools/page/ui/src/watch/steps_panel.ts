@@ -10,6 +10,7 @@ export interface StepsActions {
   change(row: StepRow): void;
   remove(row: StepRow): void;
   undo(): void;
+  replay(): void;
   editAsText(): void;
   showList(which: 'steps' | 'cause'): void;
 }
@@ -24,6 +25,7 @@ export interface StepsState {
   isReadOnly: boolean;
   mode: 'now' | 'past' | 'violation';
   hint: string;
+  task?: string; // only in a lesson, whose text can't be edited: the title of the task's steps
   hasCause?: boolean; // true if the panel offers to show how a violation happened
   cause?: number; // the event of the first wrong decision
 }
@@ -35,6 +37,7 @@ export class StepsPanel {
   private readonly buttons = {
     cause: h('button', { click: () => this.actions.showList('cause') }, 'How it happened'),
     steps: h('button', { click: () => this.actions.showList('steps') }, 'Steps'),
+    replay: h('button', { click: () => this.actions.replay() }, 'Replay'),
     undo: h('button', { click: () => this.actions.undo() }, 'Undo'),
     edit: h('button', { click: () => this.actions.editAsText() }, 'Edit as text'),
   };
@@ -47,15 +50,17 @@ export class StepsPanel {
   }
 
   show(state: StepsState): void {
-    const { rows, moment, end, mode, isReadOnly } = state;
+    const { rows, moment, end, mode, isReadOnly, task } = state;
     const isCause = mode === 'violation';
-    setText(this.title, isCause ? 'How it happened' : 'Steps');
+    setText(this.title, isCause ? 'How it happened' : task ?? 'Steps');
     setText(this.hint, state.hint);
     setText(this.list.marker, { now: 'now', past: 'you are here', violation: '' }[mode]);
-    const { cause, steps, undo, edit } = this.buttons;
+    const { cause, steps, replay, undo, edit } = this.buttons;
     cause.toggleAttribute('hidden', isCause || !state.hasCause);
     steps.toggleAttribute('hidden', !isCause);
-    for (const button of [undo, edit]) button.toggleAttribute('hidden', isCause || isReadOnly);
+    replay.toggleAttribute('hidden', !task || rows.length === 0);
+    undo.toggleAttribute('hidden', isCause || isReadOnly);
+    edit.toggleAttribute('hidden', isCause || isReadOnly || task !== undefined);
     undo.toggleAttribute('disabled', !state.canUndo);
 
     let { shown } = this;
@@ -67,12 +72,12 @@ export class StepsPanel {
     this.list.show(shown.steps, count, Math.min(current, count - 1));
   }
 
-  private stepsOf({ rows, mode, isReadOnly }: StepsState): Steps {
+  private stepsOf({ rows, mode, isReadOnly, task }: StepsState): Steps {
     return {
       row: (index) => rows[index],
       go: (index) => this.actions.goTo(rows[index].seq),
       tools: (row) => (isReadOnly || !row.line ? [] : [
-        { name: 'Change', key: 'Enter', run: () => this.actions.change(row) },
+        ...task ? [] : [{ name: 'Change', key: 'Enter', run: () => this.actions.change(row) }],
         { name: 'Remove', key: 'Delete', run: () => this.actions.remove(row) },
       ]),
       isNumbered: mode === 'violation',

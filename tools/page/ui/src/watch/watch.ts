@@ -19,6 +19,7 @@ import { Playback } from './playback.js';
 import { RunFacts } from './run_facts.js';
 import { Sentence } from './sentence.js';
 import { type MessageSpot, messageSpots } from '../stage/hits.js';
+import type { StepRow } from '../stage/facts.js';
 import type { StageStyle } from '../stage/types.js';
 import { StepsPanel } from './steps_panel.js';
 import { centerAt } from './words/center.js';
@@ -43,6 +44,9 @@ export interface Guide {
   readonly refusal: string | undefined; // why the reader can't change the run now
   readonly hidden: string[]; // the parts of the picture that it leaves out
   readonly offers: string[] | undefined; // the only steps that the reader can add
+  readonly stepsTitle: string;
+  addedSteps(all: StepRow[], scenario: string): StepRow[]; // the same array for the same rows
+  replay(): void; // plays those steps
   key(event: KeyboardEvent): boolean; // returns false if the key means nothing to it
   show(): void; // follows each picture
 }
@@ -93,6 +97,7 @@ export class Watch {
       change: (row) => host.editAsText(row.line),
       remove: (row) => void this.change(this.session.remove(row.line!)),
       undo: () => void this.undo(),
+      replay: () => this.guide?.replay(),
       editAsText: () => host.editAsText(),
       showList: (which) => {
         this.isShowingSteps = which === 'steps';
@@ -356,13 +361,14 @@ export class Watch {
   }
 
   private showSteps(moment: Moment, isPast: boolean, isAtConflict: boolean): void {
-    const { facts, session } = this;
-    const hasCause = isAtConflict && facts.causes.length > 0;
+    const { facts, guide, session } = this;
+    const rows = guide?.addedSteps(facts.rows, session.text) ?? facts.rows;
+    const hasCause = !guide && isAtConflict && facts.causes.length > 0;
     const isCause = hasCause && !this.isShowingSteps;
     const hint = isAtConflict ? conflictHint
       : session.readOnlyReason ?? (isPast ? pastHint : clickHint);
     this.steps.show({
-      rows: isCause ? facts.causes : facts.rows, moment, end: session.end,
+      rows: isCause ? facts.causes : rows, moment, end: session.end, task: guide?.stepsTitle,
       canUndo: session.canUndo, isReadOnly: !this.canAct, cause: facts.report.cause,
       mode: isCause ? 'violation' : isPast ? 'past' : 'now', hint, hasCause,
     });
