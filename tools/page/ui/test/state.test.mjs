@@ -263,6 +263,18 @@ test('a dropped scenario, its trace, and its own page name the lines of the file
   await close();
 });
 
+test('the sandbox reports only the user’s own steps as removed, until the next step', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'run=sandbox&view=watch&t=100000' });
+  await act(page, 'crash n1');
+  assert.equal(await page.locator('#toast.shown').count(), 0);
+  await moveBy(page, -50_000);
+  await act(page, 'crash n2');
+  assert.equal(await message(page), '1 later step removed. Undo');
+  await act(page, 'crash n3');
+  assert.equal(await page.locator('#toast.shown').count(), 0);
+  await close();
+});
+
 test('a reload returns to the moment of a pause', async () => {
   const { page, close } = await sandbox();
   await page.emulateMedia({ reducedMotion: 'no-preference' });

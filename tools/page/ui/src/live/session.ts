@@ -21,6 +21,7 @@ export interface Start {
   trace?: Uint8Array; // a recorded run; without it, the simulator runs the scenario
   run?: Run; // the same, if somebody has read it already
   report?: string; // as JSON
+  isSandbox?: boolean; // its steps only keep the cluster busy, so their removal isn't reported
   end?: number; // only if the user had changed this scenario: the last moment that was shown (µs)
 }
 
@@ -310,11 +311,16 @@ export class Session {
         this.older.push(before);
         while (totalEvents(this.older) > mostEvents) this.older.shift();
         this.replace(shown);
-        return outcome;
+        return this.hasOnlySandboxSteps(before) ? { ...outcome, removed: 0 } : outcome;
       } catch (error) {
         return { ...refusal, ...problemOf(error) };
       }
     });
+  }
+
+  private hasOnlySandboxSteps({ script }: Shown): boolean {
+    const codes = ({ steps }: Script) => steps.map(({ code }) => code).join('\n');
+    return !!this.start.isSandbox && codes(script) === codes(Script.from(this.start.scenario));
   }
 
   private replace(shown: Shown): void {

@@ -374,8 +374,8 @@ export class Frame implements WatchHost {
     this.watch?.layOut();
   }
 
-  showMessage(words: string, action?: ToastAction): void {
-    showToast(words, action);
+  showMessage(words: string, action?: ToastAction): () => void {
+    return showToast(words, action);
   }
 
   private key(event: KeyboardEvent): void {
@@ -439,7 +439,7 @@ export class Frame implements WatchHost {
     const problem = !state.scenario && run && await whyDifferent(
       this.host.simulator, run.trace, { file, scenario: original, seed });
     if (problem && !id)
-      return this.showMessage('A link can’t repeat this run. Send the file that you opened.');
+      return void this.showMessage('A link can’t repeat this run. Send the file that you opened.');
     const place = problem ? {} : { scenario: state.scenario ?? original, run: '', lesson: '' };
     const shared = { ...state, ...place, dropped: '', origin: '' };
     await sharePage(await hashOf(shared), name, (words) => this.showMessage(words));

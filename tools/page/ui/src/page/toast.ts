@@ -18,11 +18,12 @@ export function showProblem(words: string, action = { name: 'Close', run: () => 
   clearTimeout(timer);
 }
 
-export function showToast(words: string, action?: ToastAction): void {
+// Returns a function that hides this message, but no later one.
+export function showToast(words: string, action?: ToastAction): () => void {
   const toast = byId('toast');
-  const hide = () => toast.classList.remove('shown');
-  if (words === '') return hide();
-  toast.replaceChildren(words);
+  const text = new Text(words);
+  const hide = () => void (text.isConnected && toast.classList.remove('shown'));
+  toast.replaceChildren(text);
   if (action)
     toast.append(' ', h('button', {
       click: () => {
@@ -30,7 +31,8 @@ export function showToast(words: string, action?: ToastAction): void {
         action.run();
       },
     }, action.name));
-  toast.classList.add('shown');
+  toast.classList.toggle('shown', words !== '');
   clearTimeout(timer);
   timer = window.setTimeout(hide, action ? long : short);
+  return hide;
 }

@@ -10,6 +10,7 @@ export interface StartRun {
   seed: string;
   picture: { time: number }; // time in µs
   bug?: string; // the name of the planted bug
+  isSandbox?: boolean;
 }
 
 export interface RunText {
@@ -44,7 +45,7 @@ export const healthy = runOf('demos/healthy', {
 
 // The run to play with. Like the lessons, it uses Raft as the paper describes it.
 export const sandbox: StartRun = {
-  ...healthy, id: 'sandbox', title: 'Sandbox', file: 'sandbox.scenario',
+  ...healthy, id: 'sandbox', title: 'Sandbox', file: 'sandbox.scenario', isSandbox: true,
   scenario: healthy.scenario.replace(/^raft .*/m, '$&\nraft       pre-vote off check-quorum off'),
 };
 

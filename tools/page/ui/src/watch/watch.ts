@@ -35,8 +35,8 @@ export interface WatchHost {
   titleOfBug(name: string): string;
   moved(): void; // the picture has come to rest at another moment
   editAsText(line?: number): void;
-  // An empty message hides the last one.
-  showMessage(words: string, action?: { name: string; run(): void }): void;
+  // Returns a function that hides the message.
+  showMessage(words: string, action?: { name: string; run(): void }): () => void;
 }
 
 // A lesson that leads through the run.
@@ -72,6 +72,7 @@ export class Watch {
   private readonly legend = h('ul', { class: 'w-symbols', 'aria-label': 'Symbols' });
   private isShowingSteps = false; // the steps, although the run stops at a violation
   private stopListening = () => {};
+  private hideUndo = () => {}; // hides a message whose Undo would now undo another change
   private readonly scene = new Scene();
   private readonly stage = this.scene.stage;
   private readonly section = h('section', { class: 'w-stage', 'aria-label': 'Cluster' });
@@ -133,6 +134,7 @@ export class Watch {
   // Shows a session whose first run exists.
   open(session: Session, time: number): void {
     this.stopListening();
+    this.hideUndo();
     this.gestures.close();
     this.session = session;
     this.playback.begin(session, time);
@@ -170,6 +172,7 @@ export class Watch {
       this.host.showMessage(outcome.problem);
       return outcome;
     }
+    this.hideUndo();
     this.isShowingSteps = false;
     playback.time = outcome.time ?? playback.time;
     const left = outcome.leftOut.map((step) => `“${step}” can’t run anymore, so it was left out.`);
@@ -177,7 +180,7 @@ export class Watch {
       : [`${outcome.removed} later ${outcome.removed === 1 ? 'step' : 'steps'} removed.`];
     const warning = outcome.warning ? [outcome.warning] : [];
     if (left.length + removed.length + warning.length > 0)
-      this.host.showMessage([...removed, ...left, ...warning].join(' '),
+      this.hideUndo = this.host.showMessage([...removed, ...left, ...warning].join(' '),
         { name: 'Undo', run: () => void this.undo() });
     if (!playback.isStill) playback.play();
     this.draw();
@@ -187,7 +190,7 @@ export class Watch {
   async undo(): Promise<void> {
     if (!this.session.canUndo) return;
     await this.session.undo();
-    this.host.showMessage(''); // its Undo would undo another change now
+    this.hideUndo();
     this.narrator = new Narrator(this.facts.captions);
     this.goTo(Math.min(this.playback.time, this.session.end));
   }
