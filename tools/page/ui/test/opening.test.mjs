@@ -119,6 +119,7 @@ test('the rows of the diagram, the cluster, and the logs follow the sides of a p
   for (const canvas of ['spacetime', 'ring'])
     assert.deepEqual((await serverLabels(page, canvas)).map(({ text }) => text), wanted, canvas);
   assert.deepEqual(await page.locator('#logs tbody th').allTextContents(), wanted);
+  assert.match(await page.textContent('#legend'), /grouped by partition/);
   await page.click('#logs tbody tr:nth-child(2) .w-entry');
   assert.equal(await page.evaluate(() => window.whitewater.app.model.view.node), 4);
   await close();

@@ -223,6 +223,7 @@ test('the rest is dimmed until the user asks for it, and the address remembers t
   };
   await reload();
   assert.ok(await opacityOfReplies(page) < 0.15);
+  assert.doesNotMatch(await page.textContent('#legend'), /heartbeat|partition/);
   await page.getByRole('button', { name: 'Show all' }).click();
   await settled(page);
   await reload();
@@ -256,9 +257,13 @@ test('a passed run has a legend and no dimming, and labels a short operation bes
   const { page, close } = await open(chrome, pageOfText('short_write', steps), { hash: 'axis=real' });
   assertShown(await textsOf(page), /^put x 1 → ok$/);
   assert.ok(await page.locator('#legend').evaluate(isInView));
-  assert.match(await page.textContent('#legend'), /fault.*compressed.*leader.*vote.*commit.*sync.*truncation/);
+  const legend = () => page.locator('#legend li').allTextContents();
+  assert.deepEqual(await legend(), ['leader', 'entry', 'heartbeat', 'vote', 'client', 'reply', 'commit', 'sync']);
   assert.ok(await page.isHidden('#show-all'));
   assert.ok(await opacityOfReplies(page) > 0.4);
+  await page.keyboard.type('++++');
+  await settled(page);
+  assert.ok(!(await legend()).includes('vote'), 'the election is out of view');
   await close();
 });
 

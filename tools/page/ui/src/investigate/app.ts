@@ -4,7 +4,6 @@ import type { Theme } from '../drawing/theme.js';
 import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import { eventText } from '../engine/words.js';
-import { diagramLegend } from '../watch/legend.js';
 import { type Action, actionsOf, keyLabel } from './actions.js';
 import { type Mode, modeNames } from './axis.js';
 import { ClusterView } from './cluster.js';
@@ -196,7 +195,6 @@ export class App implements Page {
     this.element.style.setProperty('--diagram',
       `${leastHeight(model, eventLabels(model, 'brief'), 0)}px`);
     byId('show-all').hidden = model.spotlight.isEmpty;
-    byId('legend').append(...diagramLegend(model.run, model.spotlight));
     byId('layers').append(...layers.map((layer) =>
       h('button', { class: 'chip', 'data-layer': layer, click: () => model.toggle(layer) },
         h('span', { class: `w-symbol ${layer}` }), layer)));

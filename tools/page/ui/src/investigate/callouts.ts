@@ -39,6 +39,7 @@ export function drawBox(picture: Picture, label: Label, { x, y, width, height }:
     const style = { ...textStyle(layout.width, i), color: isSolid ? theme.panel : theme.ink };
     pen.text(x + indent + 5, rowY(i), line, { ...style, max: width - indent - 8 });
   });
+  picture.symbols.add({ bad: 'decisive', accent: 'explanation', fault: 'fault' }[label.tone]);
   picture.callouts.push({ x, y, width, height });
   hits.push({ seq, x, y: middle, x2: x + width, y2: middle });
 }

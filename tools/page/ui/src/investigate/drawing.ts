@@ -25,6 +25,7 @@ export interface Picture {
   hits: Hit[];
   labels: LabelSpace;
   callouts: Box[]; // the labels of the spotlight, which nothing may cover
+  symbols: Set<string>; // those that have been drawn, for the legend
 }
 
 export function xOf({ layout, model }: Picture, seq: Seq): number {

@@ -23,7 +23,7 @@ const mostMessages = 3000;
 export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layout): Picture {
   const { axis, view } = model;
   const picture: Picture = {
-    model, pen, theme, layout, hits: [], callouts: [], labels: new LabelSpace(),
+    model, pen, theme, layout, hits: [], callouts: [], labels: new LabelSpace(), symbols: new Set(),
     first: Math.max(1, axis.seqAt(view.from) + (view.from > 0 ? 1 : 0)),
     last: Math.min(model.run.last, axis.seqAt(view.to)),
   };
@@ -34,6 +34,7 @@ export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layo
   const dimmed = (alpha: number): Picture =>
     (isDimmed ? { ...picture, pen: new FadedPen(pen, alpha, 0.75) } : picture);
   const [context, background] = [dimmed(0.4), dimmed(0.14)];
+  if (isDimmed) background.symbols = new Set(); // these are too faint to need a legend
   const isDense = picture.last - picture.first > mostMessages * (isDimmed ? 1 : 4);
   const drawSpotlight = planSpotlight(picture);
   drawRuler(picture);
@@ -91,7 +92,7 @@ function drawGutter(picture: Picture, omittedFaults: number): void {
   pen.text(12, layout.steps, 'steps', { color: theme.quiet, size: 10.5 });
 }
 
-function drawRuler({ pen, theme, layout, model }: Picture): void {
+function drawRuler({ pen, theme, layout, model, symbols }: Picture): void {
   const { left, width, bottom, ruler } = layout;
   const style = { color: theme.quiet, size: 10.5, align: 'center' as const };
   for (const { x, label } of ticksBetween(model.axis, layout, left, layout.x(model.view.to))) {
@@ -99,6 +100,7 @@ function drawRuler({ pen, theme, layout, model }: Picture): void {
     if (x + pen.measure(label, style) / 2 < width) pen.text(x, ruler + 3, label, style);
   }
   for (const { x, isCompressed } of distortions(model.axis, layout)) {
+    symbols.add(isCompressed ? 'compressed' : 'stretched');
     if (!isCompressed) pen.rect(x, bottom + 2, pieceWidth, 3, { fill: theme.faint });
     for (let offset = 0; isCompressed && offset < pieceWidth; offset += 3)
       pen.rect(x + offset, bottom + 1, 1, 6, { fill: theme.quiet });
@@ -179,16 +181,17 @@ const bandOf: Record<string, number> = {
   leader: 9, candidate: 6, pre_candidate: 4, follower: 2, learner: 2,
 };
 
-function drawRole(
-  { model, pen, theme, layout }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
+function drawRole(picture: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
+  const { model, pen, theme, layout } = picture;
   const role = model.run.names.word('role', s.value) ?? 'follower';
   const height = Math.min(bandOf[role] ?? 2, lane.height * (role === 'leader' ? 0.8 : 0.35));
   const color = role === 'leader' ? theme.ink
     : role.endsWith('candidate') ? theme.message.vote : theme.quiet;
   const width = Math.max(1.5, x2 - x1);
   pen.rect(x1, lane.y - height / 2, width, height, { fill: color, radius: height > 4 ? 2 : 0 });
-  if (role === 'leader' && x2 - x1 > 10)
-    crown(pen, Math.max(x1, layout.left) + 7, lane.y - height / 2 - 1, 5, color);
+  if (role !== 'leader' || x2 - x1 <= 10) return;
+  crown(pen, Math.max(x1, layout.left) + 7, lane.y - height / 2 - 1, 5, color);
+  picture.symbols.add('leader');
 }
 
 function drawStopped(
@@ -258,6 +261,9 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
     picture.labels.reserve(hx - 4, hx + 4, hy);
   } else if (end !== 0)
     messageShape(pen, shape, hx, hy, sort === 'heartbeat' ? 5 : 6.5, color, theme.paper);
+  picture.symbols.add(isLost ? 'lost' : layerOf[sort]);
+  if (isReply) picture.symbols.add('reply');
+  if (isRefusal && !isLost) picture.symbols.add('refusal');
   hits.push({ seq: isLost ? end : send, x: x1, y: from.y, x2: hx, y2: hy });
   if (end !== 0) hits.push({ seq: end, x: hx, y: hy, x2: hx, y2: hy });
 }
@@ -302,6 +308,10 @@ function drawRareMarks(picture: Picture): void {
       draw[model.run.trace.events.kind[list[i]]]?.(list[i]);
 }
 
+const symbolOf: Record<string, string> = {
+  vote: 'votes', commit: 'commit', truncate: 'truncation', sync_done: 'disk', file_synced: 'disk',
+};
+
 // Returns a function per kind of event that draws its mark on the server's lane.
 function markers(picture: Picture): ((seq: Seq) => void)[] {
   const { model, pen, theme, layout } = picture;
@@ -312,6 +322,8 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
     if (!lane) return;
     const x = layout.x(axis.position(seq));
     draw(x, lane);
+    const symbol = symbolOf[run.kindName(seq)];
+    if (symbol) picture.symbols.add(symbol);
     point(picture, seq, x, lane.y);
   };
   // Writes text above or below the lane's line, wherever the lane has room.

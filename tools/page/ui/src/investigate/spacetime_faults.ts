@@ -39,6 +39,7 @@ function drawFault(picture: Picture, space: LabelSpace, fault: Fault): boolean {
   const to = Math.max(right, start + width + 6);
   const y = layout.faultRows.find((row) => space.take(from, to, row));
   if (y === undefined) return false;
+  picture.symbols.add('fault');
   point(picture, fault.on, fault.lasts ? left + 4 : left, y);
   if (fault.lasts) {
     pen.rect(left, y - 7, right - left, 14, { fill: theme.fault, alpha: 0.16, radius: 3 });

@@ -57,6 +57,7 @@ function drawArrow(picture: Picture, end: Seq): void {
   // A stretched axis separates the arrival from the reaction, although they are simultaneous.
   const reaction = model.spotlight.events.find((seq) => model.run.trace.events.cause[seq] === end);
   if (reaction) pen.line(to.x, to.y, xOf(picture, reaction), to.y, { stroke: color, width: 2.5 });
+  if (model.run.kindName(end) === 'drop') picture.symbols.add('lost');
   picture.hits.push({ seq: end, ...from, x2: to.x, y2: to.y });
 }
 

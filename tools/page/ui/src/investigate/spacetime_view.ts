@@ -12,6 +12,7 @@ import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
 import { drawIcon } from '../panels/icons.js';
+import { diagramLegend } from '../watch/legend.js';
 import type { Hit } from './drawing.js';
 import { type Layout, layOut } from './lanes.js';
 import type { Model } from './model.js';
@@ -44,8 +45,9 @@ export class SpaceTimeView {
     this.layout = layOut(this.model, this.still.width, this.still.height, this.scrolled);
     this.scrolled = Math.max(0, Math.min(this.layout.hidden, this.scrolled));
     const pen = new CanvasPen(this.still.begin());
-    const { hits, callouts } = drawSpaceTime(this.model, pen, theme, this.layout);
+    const { hits, callouts, symbols } = drawSpaceTime(this.model, pen, theme, this.layout);
     [this.hits, this.callouts] = [hits, callouts];
+    byId('legend').replaceChildren(...diagramLegend(this.model.run, symbols, this.model.servers));
   }
 
   drawMoving(theme: Theme, progress = this.model.axis.position(this.model.view.seq)): void {

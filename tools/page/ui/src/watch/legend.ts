@@ -5,24 +5,32 @@ import type { Theme } from '../drawing/theme.js';
 import type { Run } from '../engine/run.js';
 import { diagramSymbols, type Drawing, type Sample, sampleSize, symbols } from './symbols.js';
 
-const item = (symbol: string, name = symbol) =>
-  h('li', {}, h('span', { class: `w-symbol ${symbol}`, 'aria-hidden': 'true' }), name);
-const items = (...symbols: string[]) => symbols.map((symbol) => item(symbol));
+const names: Record<string, string> = {
+  entries: 'entry', heartbeats: 'heartbeat', votes: 'vote', clients: 'client', disk: 'sync',
+  compressed: 'time compressed',
+};
 
-function messageItems({ hidesLog }: Run): HTMLElement[] {
-  return hidesLog ? [item('heartbeat', 'segment'), ...items('client', 'reply', 'refusal')]
-    : items('entry', 'heartbeat', 'vote', 'client', 'reply', 'refusal');
+function item({ hidesLog }: Run, symbol: string): HTMLElement {
+  const name = hidesLog && symbol === 'heartbeats' ? 'segment' : names[symbol] ?? symbol;
+  return h('li', {}, h('span', { class: `w-symbol ${symbol}`, 'aria-hidden': 'true' }), name);
 }
+
+const messageSymbols = ['entries', 'heartbeats', 'votes', 'clients', 'reply', 'refusal'];
 
 export function legendItems(run: Run): HTMLElement[] {
-  return [...messageItems(run), ...run.hidesLog ? [] : items('timeout')];
+  const absent = run.hidesLog ? ['entries', 'votes', 'timeout'] : [];
+  return [...messageSymbols, 'timeout'].filter((symbol) => !absent.includes(symbol))
+    .map((symbol) => item(run, symbol));
 }
 
-export function diagramLegend(run: Run, spotlight: { isEmpty: boolean }): HTMLElement[] {
+// Explains the symbols that the diagram has drawn, and the order of its rows if that needs it.
+export function diagramLegend(run: Run, drawn: Set<string>, rows: number[]): HTMLElement[] {
+  const all = ['decisive', 'explanation', 'fault', 'compressed', 'stretched', 'leader',
+    ...messageSymbols, 'lost', 'commit', 'disk', 'truncation'];
+  const isByNumber = rows.join() === run.servers.join();
   return [
-    ...spotlight.isEmpty ? [] : items('decisive', 'explanation'),
-    item('fault'), item('compressed', 'time compressed'), ...items('stretched', 'leader'),
-    ...messageItems(run), ...items('lost', 'commit'), item('disk', 'sync'), item('truncation'),
+    ...isByNumber ? [] : [h('li', {}, h('b', {}, 'Servers are grouped by partition.'))],
+    ...all.filter((symbol) => drawn.has(symbol)).map((symbol) => item(run, symbol)),
   ];
 }
 
