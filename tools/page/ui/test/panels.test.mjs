@@ -221,6 +221,24 @@ test('a long log has pages, and each entry shows its term and leads to its event
   await close();
 });
 
+test('the logs go to an index, and stay there until they should follow again', async () => {
+  const { page, close } = await open(chrome, pageOf(join(root, 'tests/tools/page/scenarios/many_at_once.scenario')), { hash: 'e=99999999' });
+  const first = () => page.textContent('#logs thead th');
+  const atEnd = await first();
+  await page.fill('#log-index', '17');
+  assert.equal(await first(), '17');
+  await page.click('#earlier');
+  const turned = await page.inputValue('#log-index');
+  await page.keyboard.press('ArrowLeft');
+  await settled(page);
+  assert.ok(turned < 17);
+  assert.equal(await first(), turned);
+  await page.keyboard.press('End');
+  await page.click('#log-follow');
+  assert.equal(await first(), atEnd);
+  await close();
+});
+
 test('the logs mark where they differ', async () => {
   const { page, close } = await open(chrome, pageOfRun('stranded_leader'), { hash: 'e=360' });
   assert.deepEqual(await page.$$eval('#logs td .w-differs', (all) => all.map(({ title }) => title.split(':')[0])),

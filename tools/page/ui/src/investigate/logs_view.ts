@@ -1,4 +1,4 @@
-// The logs in Investigate: as many entries as fit, and buttons that page through long logs.
+// The logs in Investigate: as many entries as fit, and controls that move through long logs.
 import { byId } from '../drawing/dom.js';
 import type { EntryName } from '../engine/report.js';
 import { LogsPanel } from '../panels/logs_panel.js';
@@ -10,15 +10,20 @@ const roomy = 100;
 export class LogsView {
   private readonly panel = new LogsPanel();
   private readonly box = byId('logs');
+  private readonly indexBox = byId('log-index') as HTMLInputElement;
+  private chosen: number | undefined; // the first index, if the user has chosen one
   private columns = 0;
   private width = 0;
 
   // `explained` returns the entries that the explanation speaks of.
   constructor(private readonly model: Model, private readonly explained: () => EntryName[]) {
-    const { panel } = this;
+    const { indexBox, panel } = this;
     this.box.append(panel.element, panel.key);
-    byId('earlier').addEventListener('click', () => this.show(panel.first - this.columns));
-    byId('later').addEventListener('click', () => this.show(panel.first + this.columns));
+    byId('earlier').addEventListener('click', () => this.turnTo(panel.first - this.columns));
+    byId('later').addEventListener('click', () => this.turnTo(panel.first + this.columns));
+    byId('log-follow').addEventListener('click', () => this.turnTo(undefined));
+    indexBox.addEventListener('input', () =>
+      this.choose(indexBox.value && indexBox.validity.valid ? indexBox.valueAsNumber : undefined));
     panel.body.addEventListener('click', ({ target }) => {
       const cell = (target as Element).closest('td');
       if (!cell) return;
@@ -32,9 +37,21 @@ export class LogsView {
     this.width = this.box.clientWidth - 60;
   }
 
-  // Shows the entries from the index `first` on. By default, they are the last ones, or those
-  // around the entry that the event or the explanation is about.
-  show(first?: number): void {
+  private turnTo(first: number | undefined): void {
+    this.choose(first);
+    this.indexBox.value = first === undefined ? '' : String(this.panel.first);
+  }
+
+  private choose(first: number | undefined): void {
+    this.chosen = first;
+    byId('log-follow').hidden = first === undefined;
+    this.show();
+  }
+
+  // Shows the entries from the chosen index on. By default, they are the last ones, or those around
+  // the entry that the event or the explanation is about.
+  show(): void {
+    let first = this.chosen;
     const { moment, run, servers, view } = this.model;
     const outlined = this.explained();
     const longest = run.hidesLog ? 0
