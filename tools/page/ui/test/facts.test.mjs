@@ -176,6 +176,18 @@ test('the page of a history has its verdict, the clients’ names, and each long
   await page.close();
 });
 
+test('Watch shows the key that was written last, and Investigate all keys', async () => {
+  const writes = Array.from({ length: 210 }, (_, i) => `c1 put k${i} old -> ok\n`).join('');
+  const file = pageOfText('many_keys', `nodes 1\nliveness off\n${writes}c1 put k77 new -> ok\n`);
+  const { page, close } = await open(chromium, file, { hash: 'view=watch&t=9000000' });
+  assert.match(await page.textContent('.w-store'), /k77new/);
+  await page.keyboard.press('z');
+  await page.click('#tab-node');
+  await page.getByRole('button', { name: 'Show all 210 keys' }).click();
+  assert.equal(await page.locator('.store dt').count(), 210);
+  await close();
+});
+
 for (const [width, height] of [[390, 844], [720, 360]])
   test(`at ${width} × ${height}, a client writes and shows its answer, and Undo works`, async () => {
     const { page, close } = await open(chromium, startPage('facts'),

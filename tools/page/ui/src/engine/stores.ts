@@ -44,7 +44,8 @@ export class Stores {
     });
   }
 
-  // Returns keys and values. Don't modify them. For a stopped server, returns its last contents.
+  // Returns keys and values, in the order of their last writes. Don't modify them. For a stopped
+  // server, returns its last contents.
   at(node: number, seq: Seq): Map<string, string> {
     const process = this.processes[node]?.findLast(({ start }) => start <= seq);
     if (!process) return new Map();
@@ -75,9 +76,14 @@ export class Stores {
     const operation = this.operations.of(this.logs.operationAt(seq));
     if (!operation) return;
     const { verb, key, args } = operation;
-    if (verb === 'put') store.set(key, args[0]);
+    const old = store.get(key);
+    const write = (value: string) => {
+      store.delete(key); // so that the key moves to the end
+      store.set(key, value);
+    };
+    if (verb === 'put') write(args[0]);
     if (verb === 'delete') store.delete(key);
-    if (verb === 'append') store.set(key, (store.get(key) ?? '') + args[0]);
-    if (verb === 'cas' && store.get(key) === args[0]) store.set(key, args[1]);
+    if (verb === 'append') write((old ?? '') + args[0]);
+    if (verb === 'cas' && old === args[0]) write(args[1]);
   }
 }

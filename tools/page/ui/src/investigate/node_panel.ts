@@ -12,7 +12,7 @@ import { chain, eventLink } from './event_link.js';
 import type { Model } from './model.js';
 
 const shownEntries = 40;
-const shownKeys = 60;
+const shownKeys = 200; // at first, because each step through the run builds the list again
 const shownObservations = 10;
 
 export function nodePanel(model: Model): Node[] {
@@ -147,9 +147,14 @@ function store(model: Model, node: number): Node[] {
   if (pairs.length === 0) return [h('h3', {}, 'Store'), h('p', { class: 'quiet' }, 'empty')];
   pairs.sort(([a], [b]) => (a < b ? -1 : 1));
   const list = h('dl', { class: 'facts store' });
-  for (const [key, text] of pairs.slice(0, shownKeys))
-    list.append(...[key, text].map((part, i) =>
-      h(i === 0 ? 'dt' : 'dd', {}, expandable(quotedWord(part)))));
-  const more = pairs.length > shownKeys ? `, ${shownKeys} of ${pairs.length} keys` : '';
-  return [h('h3', {}, `Store${more}`), list];
+  const addKeys = (from: number, to?: number) => {
+    for (const [key, text] of pairs.slice(from, to))
+      list.append(...[key, text].map((part, i) =>
+        h(i === 0 ? 'dt' : 'dd', {}, expandable(quotedWord(part)))));
+    more.hidden = list.childElementCount === 2 * pairs.length;
+  };
+  const more = h('button', { class: 'plain', click: () => addKeys(shownKeys) },
+    `Show all ${pairs.length} keys`);
+  addKeys(0, shownKeys);
+  return [h('h3', {}, 'Store'), list, more];
 }

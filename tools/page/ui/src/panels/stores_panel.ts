@@ -10,7 +10,7 @@ export class StoresPanel {
   readonly element = h('div', { class: 'w-stores', role: 'group', 'aria-label': 'Stores' });
   private shown: (Moment & { lines: number }) | undefined;
 
-  // Shows the first keys in alphabetical order, as many as `lines`.
+  // Shows the `lines` keys that were written last, in alphabetical order.
   show(moment: Moment, lines: number): void {
     const { run, seq } = moment;
     const { element, shown } = this;
@@ -32,17 +32,18 @@ export class StoresPanel {
 // A server that is down has no store, because it builds that in memory.
 function showStore(
   box: HTMLElement, name: string, store: Map<string, string> | undefined, lines: number): void {
-  const keys = [...store?.keys() ?? []].sort();
-  const pairs = keys.slice(0, mostNamed)
+  const keys = [...store?.keys() ?? []];
+  const lastPairs = (most: number) => keys.slice(-most).sort()
     .map((key) => [key, store!.get(key)!].map((text) => elided(quotedWord(text), 40)));
+  const [pairs, shown] = [lastPairs(mostNamed), lastPairs(lines)];
   const nothing = store ? 'empty' : 'down';
   const words = `store of ${name}: ${pairs.map((pair) => pair.join(' = ')).join(', ') || nothing}` +
     (keys.length > mostNamed ? ', …' : '');
-  const count = Math.min(lines, keys.length);
-  if (box.title === words && box.childElementCount === count) return;
+  const count = shown.length;
+  box.dataset.more = keys.length > count ? `+${keys.length - count}` : '';
+  if (box.title === words && box.textContent === (shown.flat().join('') || nothing)) return;
   box.title = words;
   setClasses(box, ['w-store', count === 0 && `w-store-${nothing}`, count === 1 && 'w-single']);
-  box.dataset.more = keys.length > count ? `+${keys.length - count}` : '';
-  box.replaceChildren(count === 0 ? nothing : '', ...pairs.slice(0, count).map(([key, value]) =>
+  box.replaceChildren(count === 0 ? nothing : '', ...shown.map(([key, value]) =>
     h('p', {}, h('span', {}, key), h('b', {}, value))));
 }
