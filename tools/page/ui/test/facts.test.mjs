@@ -188,7 +188,7 @@ test('Watch shows the key that was written last, and Investigate all keys', asyn
   await close();
 });
 
-for (const [width, height] of [[390, 844], [720, 360]])
+for (const [width, height] of [[390, 844], [667, 375], [720, 360]])
   test(`at ${width} × ${height}, a client writes and shows its answer, and Undo works`, async () => {
     const { page, close } = await open(chromium, startPage('facts'),
       { width, height, hasTouch: true, hash: 'run=sandbox&view=watch&t=1500000' });
@@ -199,11 +199,27 @@ for (const [width, height] of [[390, 844], [720, 360]])
     const answer = page.locator('.w-client-state').first();
     assert.match(await answer.textContent(), /^→ ok/);
     assert.ok(await answer.evaluate(isInView));
-    if (width < 700) await page.tap('#open-steps');
+    if (width < height) await page.tap('#open-steps');
     await page.getByRole('button', { name: 'Undo' }).first().tap();
     await page.waitForFunction(() => !window.whitewater.router.frame.session.isEdited);
     await close();
   });
+
+test('at 667 × 375, a violation’s rows are readable, and a server’s menu can be closed', async () => {
+  const { page, close } = await open(chromium, startPage('facts'),
+    { width: 667, height: 375, hasTouch: true, hash: 'run=vote_before_persist&view=watch&t=5000000' });
+  await page.evaluate(() => window.whitewater.router.frame.watch.showConflict());
+  await page.waitForSelector('#watch.conflict');
+  const pitch = await page.evaluate(() => window.whitewater.router.frame.watch.layout.pitch);
+  assert.ok(pitch >= 36, `${pitch} px`);
+  await page.tap('.w-spot[data-node="1"]');
+  await page.locator('.w-menu').evaluate((menu) => menu.scrollBy(0, 1000));
+  const button = page.locator('.w-menu').getByRole('button', { name: 'Close' });
+  assert.ok(await button.evaluate(isInView));
+  await button.tap();
+  assert.ok(await page.isHidden('.w-menu'));
+  await close();
+});
 
 test('at 320 px, no page scrolls sideways', async () => {
   for (const hash of ['runs', 'museum', 'bug=no_dedup', 'tour', 'run=sandbox', 'run=no_dedup&view=investigate']) {

@@ -46,7 +46,8 @@ export class Menu {
     const label = `${content.name}, ${content.role}`;
     this.element.setAttribute('aria-label', label);
     this.element.replaceChildren(
-      h('p', { class: 'w-menu-head' }, h('strong', {}, content.name), ` ${content.role}`),
+      h('p', { class: 'w-menu-head' }, h('strong', {}, content.name), ` ${content.role}`,
+        h('button', { 'aria-label': 'Close', click: () => this.close() })),
       content.facts || '',
       ...this.buttons.length === 0 ? [] : [
         h('div', { role: 'menu', 'aria-label': label }, ...this.buttons),

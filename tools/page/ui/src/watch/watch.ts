@@ -51,9 +51,9 @@ export interface Guide {
   show(): void; // follows each picture
 }
 
-// The same conditions as in small_screens.css.
+// These follow small_screens.css. A screen that is both gets the layout for a low one.
 const isNarrow = matchMedia('(max-width: 700px), (max-width: 900px) and (min-height: 600px)');
-const isLow = matchMedia('(max-height: 480px) and (min-width: 701px)');
+const isLow = matchMedia('(max-height: 480px) and (min-width: 560px)');
 const click = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
 const clickHint = `${click} a server, a link, a message, or a client to change the run. ` +
   'Drag a line between two rows to partition the network.';
