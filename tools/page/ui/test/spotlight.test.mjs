@@ -63,11 +63,27 @@ test('the diagram numbers the events like the list, and names the missed write',
     const words = await drawnText(page, 'spacetime');
     assert.deepEqual(numberedLabels(words),
       ['n2 becomes leader in term 2', 'put x 2 → ok', 'n1 serves get x', 'get x → 1']);
-    assert.match(await page.textContent('.opening li:nth-child(3).decisive'), /n1 serves/);
+    assert.match(await page.textContent('.opening li:nth-child(3):has([data-tone=bad])'), /n1 serves/);
     assertShown(words.map(({ text }) => text), /^The wrong decision$/, /^partition n1 \| n2 n3 \(line 5\)/);
     assert.deepEqual(overprints(words), []);
     await close();
   }
+});
+
+test('both forms of the explanation have the diagram’s numbers and colors', async () => {
+  const { page, close } = await open(chrome, missedWrite);
+  const drawn = await page.evaluate(() => [...window.whitewater.app.spacetime.layout.labelRows.keys()]
+    .filter(({ number }) => number > 0).map(({ number, seq, tone }) => ({ seq, badge: `${number} ${tone}` })));
+  const badges = (selector) => page.$$eval(selector, (all) =>
+    all.map((mark) => mark.textContent && `${mark.textContent} ${mark.querySelector('.w-badge')?.dataset.tone ?? mark.dataset.tone}`));
+  assert.deepEqual(await badges('.opening .w-badge'), drawn.map(({ badge }) => badge).sort());
+  await page.keyboard.press('y');
+  await settled(page);
+  const steps = await page.evaluate(() => window.whitewater.app.model.report.explanation);
+  assert.deepEqual(await badges('.story .w-mark'),
+    steps.map(({ events }) => drawn.find(({ seq }) => seq === events[0])?.badge ?? ''));
+  assert.doesNotMatch(await page.innerText('.tour-head'), /\d/);
+  await close();
 });
 
 test('overlapping faults get rows or a count, and the one that matters gets its own', async () => {
@@ -196,7 +212,7 @@ test('no write decides a follower’s commit, and no message what a server appli
   assert.doesNotMatch((await labelsOf(steps, (last) => last(3, 'apply'))).events, /deciding/);
 });
 
-test('the decisive label has the gist or the failure’s message, except on a phone', async () => {
+test('the diagram leaves the gist to the list, and has the failure’s message, except on a phone', async () => {
   const trace = join(out, 'gist.trace');
   spawnSync(whitewater, ['run', join(out, 'missed_write.scenario'), '--trace', trace]);
   const report = JSON.parse(reportOf(trace));
@@ -208,10 +224,10 @@ test('the decisive label has the gist or the failure’s message, except on a ph
   };
   Object.assign(report.findings[0], { summary: 'panic: out of range' });
   const wide = await shown(1440);
-  assert.ok(wide.includes(report.opening.gist) && !wide.includes('panic'), wide);
-  assert.ok(!(await shown(390)).includes(report.opening.gist.slice(0, 20)));
+  assert.ok(!wide.includes(report.opening.gist) && !wide.includes('panic'), wide);
   Object.assign(report.findings[0], { verdict: 'safety', title: '' });
   assert.match(await shown(1440), /panic: out of range/);
+  assert.doesNotMatch(await shown(390), /panic/);
 });
 
 test('the rest is dimmed until the user asks for it, and the address remembers that', async () => {
@@ -258,7 +274,7 @@ test('a passed run has a legend and no dimming, and labels a short operation bes
   assertShown(await textsOf(page), /^put x 1 → ok$/);
   assert.ok(await page.locator('#legend').evaluate(isInView));
   const legend = () => page.locator('#legend li').allTextContents();
-  assert.deepEqual(await legend(), ['leader', 'entry', 'heartbeat', 'vote', 'client', 'reply', 'commit', 'sync']);
+  assert.deepEqual(await legend(), ['leader', 'entry', 'heartbeat', 'vote', 'client', 'reply', 'refusal', 'commit', 'sync']);
   assert.ok(await page.isHidden('#show-all'));
   assert.ok(await opacityOfReplies(page) > 0.4);
   await page.keyboard.type('++++');

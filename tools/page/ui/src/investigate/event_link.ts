@@ -6,6 +6,7 @@ import { formatSeconds, formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
 import { linesBox } from '../panels/facts.js';
+import { badgeElement } from '../panels/step_item.js';
 import type { Model } from './model.js';
 
 // Returns an item of a list. Long values are shortened, and the tooltip has the full text.
@@ -19,6 +20,13 @@ export function eventLink(
     title: short !== words && words, click: () => model.goTo(seq),
   }, h('span', { class: 'when', title: formatTime(time) }, formatSeconds(time)),
   h('span', { class: 'what' }, short, linesBox(serverLines(model.run, seq)))));
+}
+
+// Returns such an item with the number and the color that the event has in the diagram.
+export function numberedLink(model: Model, seq: Seq): HTMLElement {
+  const item = eventLink(model, seq);
+  item.append(badgeElement(model.spotlight.badgeOf(seq)) || '');
+  return item;
 }
 
 // Returns a heading and a list, or nothing if there are no items.

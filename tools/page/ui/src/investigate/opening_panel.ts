@@ -4,18 +4,17 @@ import { formatCount, h } from '../drawing/dom.js';
 import type { Opening, TestedFault } from '../engine/report.js';
 import { shortened } from '../engine/text.js';
 import { headingOf } from '../panels/explanation.js';
-import { eventLink } from './event_link.js';
+import { eventLink, numberedLink } from './event_link.js';
 import type { Model } from './model.js';
 
 const mostFaults = 5; // that are named
 
 export class OpeningPanel {
-  private readonly links = this.opening.evidence.map((seq) => eventLink(this.model, seq));
+  private readonly links = this.opening.evidence.map((seq) => numberedLink(this.model, seq));
   readonly element: HTMLElement;
 
   constructor(
     private readonly model: Model, private readonly opening: Opening, showSteps: () => void) {
-    this.links[opening.evidence.indexOf(model.spotlight.decisive)]?.classList.add('decisive');
     const steps = formatCount(model.report.explanation.length, 'step');
     this.element = h('div', { class: 'opening' },
       h('h3', { class: 'bad' }, headingOf(opening)),

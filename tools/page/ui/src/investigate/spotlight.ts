@@ -7,6 +7,7 @@ import type { Report, TestedFault } from '../engine/report.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
+import type { Badge } from '../stage/facts.js';
 
 // A fault that has a row to itself, because the failure needs it or the explanation lists it.
 export interface FeaturedFault {
@@ -30,6 +31,8 @@ export class Spotlight {
   readonly server: number; // of the decisive event; 0: the explanation names no cause
   readonly input: Seq; // the delivery that led to the decisive event; 0: none is known
   readonly write: Seq; // without such a delivery, the write that did; 0: none is known
+  readonly trigger: Seq; // that delivery or write, unless it is a client's request
+  readonly harm: Seq; // the answer or the listed event that shows the failure; 0: none does
   readonly arrivals: Seq[]; // the delivery or loss of each message
   readonly staleRead: Seq; // on a server, if only a client's answer is decisive; 0: none is known
   readonly operations: Operation[];
@@ -39,7 +42,7 @@ export class Spotlight {
   private readonly tested: Map<Seq, TestedFault>; // by each event at which a fault begins
 
   constructor(private readonly run: Run, report: Report, verdictEvent: Seq) {
-    const { msg, node, op } = run.trace.events;
+    const { msg, node, op, time } = run.trace.events;
     const events = report.opening?.evidence ?? [];
     this.events = events;
     this.isEmpty = events.length === 0;
@@ -50,6 +53,10 @@ export class Spotlight {
     this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
     this.input = this.inputBehind(this.decisive);
     this.write = this.input === 0 ? this.writeBehind(this.decisive) : 0;
+    this.trigger = op[this.input] === 0 ? this.input || this.write : 0;
+    // A violation is never listed itself, but the event that it follows is.
+    this.harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
+      : events.findLast((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]) ?? 0;
     this.tested = new Map(report.faults.flatMap((one) => one.events.map((on) => [on, one])));
     this.faults = this.isEmpty ? [] : this.featuredFaults(report);
     const acted = this.faults.map(({ tested }) => tested?.acted ?? []);
@@ -75,6 +82,14 @@ export class Spotlight {
   // Returns true if the fault, or another of the same step, has a row to itself.
   has({ on }: Fault): boolean {
     return this.faults.some(({ fault, tested }) => fault.on === on || tested?.events.includes(on));
+  }
+
+  // Returns the number and the color of an event, which the diagram and the lists share.
+  badgeOf(seq: Seq): Badge {
+    const number = this.events.indexOf(seq) + 1;
+    if (this.faults.some(({ fault }) => fault.on === seq)) return { number, tone: 'fault' };
+    const isBad = [this.decisive, this.trigger, this.harm, this.staleRead].includes(seq);
+    return { number, tone: isBad ? 'bad' : 'accent' };
   }
 
   isNeedless({ on }: Fault): boolean {

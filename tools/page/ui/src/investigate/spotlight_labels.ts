@@ -1,4 +1,4 @@
-// Words the labels of the spotlight. Only the decisive one has a whole sentence.
+// Words the labels of the spotlight. The sentence about the cause is only in the list.
 import { nameOf } from '../engine/names.js';
 import type { Run } from '../engine/run.js';
 import { formatDuration } from '../engine/time_format.js';
@@ -6,14 +6,13 @@ import type { Seq } from '../engine/trace.js';
 import { failureTitle } from '../engine/verdict.js';
 import { eventText, lossText, messageText, operationText, outcomeText } from '../engine/words.js';
 import { headingOf } from '../panels/explanation.js';
+import type { Badge } from '../stage/facts.js';
 import type { Model } from './model.js';
 import { type FeaturedFault, lastEvent, type Spotlight } from './spotlight.js';
 
-export interface Label {
+export interface Label extends Badge {
   seq: Seq;
-  number: number; // in the short explanation; 0: it isn't listed there
   lines: string[];
-  tone: 'bad' | 'accent' | 'fault';
   isSolid: boolean;
 }
 
@@ -28,15 +27,10 @@ const mostWrappedLines = 3;
 // Returns the labels of the events on the lanes, the most important first. Brief labels leave out
 // the details, which would cover the lanes of a small screen.
 export function eventLabels(
-  { run, report, servers, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): EventLabel[] {
-  const { arrivals, decisive, events, input, operations, server, staleRead, write } = spotlight;
-  const { retries } = spotlight;
-  const { msg, node, op, peer, time } = run.trace.events;
-  // A violation is never listed itself, but the event that it follows is.
-  const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
-    : events.findLast((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]);
-  // A client's request already has the label of its operation.
-  const trigger = op[input] === 0 ? input || write : 0;
+  { run, report, servers, spotlight }: Model, size: 'brief' | 'full'): EventLabel[] {
+  const { arrivals, decisive, events, input, operations, server, staleRead } = spotlight;
+  const { harm, retries, trigger } = spotlight;
+  const { msg, node, peer } = run.trace.events;
   const unlisted = [
     staleRead,
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
@@ -48,7 +42,6 @@ export function eventLabels(
   const [finding] = report.findings;
   const isFailure = finding?.verdict === 'safety' && !finding.title;
   const harmText = isFailure ? finding.summary : failureTitle(report);
-  const gist = server === 0 ? [] : wrapped(report.opening!.gist);
   const linesOf = (seq: Seq) => {
     const title = wrapped(shortText(run, seq), 1);
     const heading = seq === decisive && server !== 0 ? headingOf(report.opening!) : '';
@@ -56,7 +49,6 @@ export function eventLabels(
     return [
       ...title, contentsOf(run, seq), remarksOn(run, seq).join(', '),
       heading || (seq === trigger ? triggerHeading(run, spotlight) : ''),
-      ...seq === decisive && !(isFailure && seq === harm) ? gist : [],
       // The page's title already names the harm.
       ...seq === harm && (isFailure || !heading) ? wrapped(harmText) : [],
       seq === staleRead ? 'It misses a write that was already acknowledged' : '',
@@ -72,9 +64,8 @@ export function eventLabels(
   const lanes = [...run.clients, ...servers];
   const seqs = [...new Set([decisive, trigger, ...events, ...unlisted])];
   return seqs.filter((seq) => seq > 0 && !hasRow(seq)).map((seq) => ({
-    seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
+    seq, ...spotlight.badgeOf(seq), isSolid: seq === decisive,
     node: lanes.includes(node[seq]) ? node[seq] : lanes[0], isAbove: isAbove(seq),
-    tone: [decisive, trigger, harm, staleRead].includes(seq) ? 'bad' : 'accent',
     lines: linesOf(seq).filter(Boolean),
   }));
 }
@@ -105,7 +96,7 @@ export function faultLabel({ run, spotlight }: Model, { fault, tested }: Feature
     'not needed': ': this run still fails without it', unknown: '',
   };
   return {
-    seq: fault.on, number: spotlight.events.indexOf(fault.on) + 1, tone: 'fault',
+    seq: fault.on, ...spotlight.badgeOf(fault.on),
     isSolid: tested?.need === 'needed', lines: [words + remarks[tested?.need ?? 'unknown']],
   };
 }

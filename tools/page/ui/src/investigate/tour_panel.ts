@@ -6,7 +6,7 @@ import type { Seq } from '../engine/trace.js';
 import { explanationRow } from '../panels/explanation.js';
 import { StepList, type Steps } from '../panels/step_list.js';
 import type { StepRow } from '../stage/facts.js';
-import { eventLink } from './event_link.js';
+import { numberedLink } from './event_link.js';
 import type { Model } from './model.js';
 import { OpeningPanel } from './opening_panel.js';
 
@@ -79,7 +79,9 @@ export class TourPanel implements Steps {
   }
 
   row(index: number): StepRow {
-    return explanationRow(this.model.run, this.model.report, this.steps[index]);
+    const { report, run, spotlight } = this.model;
+    const row = explanationRow(run, report, this.steps[index]);
+    return spotlight.isEmpty ? row : { ...row, badge: spotlight.badgeOf(row.seq) };
   }
 
   go(index: number): void {
@@ -114,12 +116,15 @@ export class TourPanel implements Steps {
     if (key === this.shown) return;
     this.shown = key;
     const current = this.current();
-    this.where.textContent = current < 0 ? `${formatCount(steps.length, 'step')}, press Y to start`
-      : `step ${current + 1} of ${steps.length}${this.isWaiting ? ', the cause' : ''}`;
+    // The position is a bar, because a number would compete with those of the diagram.
+    const title = `step ${current + 1} of ${steps.length}${this.isWaiting ? ', the cause' : ''}`;
+    this.where.replaceChildren(current < 0
+      ? `${formatCount(steps.length, 'step')}, press Y to start`
+      : h('progress', { value: current + 1, max: steps.length, title }, title));
     const step: TourStep | undefined = steps[current];
     const opening = step && openingOf(model.report, step);
     const events = opening?.evidence ?? step?.events.slice(1) ?? [];
-    const links = events.map((seq) => eventLink(model, seq));
+    const links = events.map((seq) => numberedLink(model, seq));
     list.marker.replaceChildren(h('ol', { class: 'chain' }, ...links));
     if (opening) {
       list.marker.append(

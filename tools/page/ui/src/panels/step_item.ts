@@ -1,7 +1,7 @@
 // One row of a list of steps: time, icon or number, words, the scenario line, and its buttons.
 import { h } from '../drawing/dom.js';
 import { shortened } from '../engine/text.js';
-import type { StepRow } from '../stage/facts.js';
+import type { Badge, StepRow } from '../stage/facts.js';
 import { linesBox } from './facts.js';
 import { stepIcon } from './icons.js';
 
@@ -18,11 +18,17 @@ export interface ItemLook {
   tools: Tool[];
 }
 
+// Returns false for an event without a number.
+export function badgeElement({ number, tone }: Badge): HTMLElement | false {
+  return number > 0 && h('span', { class: 'w-badge', 'data-tone': tone }, String(number));
+}
+
 export function stepItem(row: StepRow, look: ItemLook, go: () => void): HTMLElement {
   const { when, number, tools } = look;
+  const mark = row.badge ? badgeElement(row.badge) : number > 0 ? `${number}` : stepIcon(row.icon);
   const button = h('button', { class: 'w-step-go', tabindex: -1 },
     h('span', { class: 'w-when' }, when),
-    h('span', { class: 'w-mark' }, number > 0 ? String(number) : stepIcon(row.icon)),
+    h('span', { class: 'w-mark' }, mark),
     h('span', { class: 'w-words', title: row.words }, shortened(row.words),
       ...row.hasNoEffect ? [' ', h('em', {}, 'no effect')] : []),
     row.detail && h('span', { class: 'w-step-detail' }, shortened(row.detail)),

@@ -30,6 +30,12 @@ export interface Caption {
   detail: string; // a second, smaller sentence; usually empty
 }
 
+// How an event of a failure's explanation is marked.
+export interface Badge {
+  number: number; // in the short explanation; 0: it isn't listed there
+  tone: 'bad' | 'accent' | 'fault';
+}
+
 // One row of the steps: what the user caused, and what followed from it.
 export interface StepRow {
   time: number;
@@ -40,5 +46,6 @@ export interface StepRow {
   detail?: string; // more about it, in smaller letters
   source?: string; // "c1 put city Pune"; empty if `line` is 0
   hasNoEffect?: boolean;
+  badge?: Badge; // replaces the row's own number
   log?: string[]; // what another Raft logged at this step
 }
