@@ -193,7 +193,9 @@ Findings banned_words(const SourceFile& file) {
     for (const Word& word : words_of(code)) {
         judge(word, everywhere);
         if (must_print_safely(file.path) || must_not_print(file.path)) judge(word, printing);
-        if (must_not_print(file.path)) judge(word, streams);
+        // A worker redirects the streams, to capture what the Raft under test prints.
+        if (must_not_print(file.path) && file.path != "scenarios/workers/worker.cpp")
+            judge(word, streams);
         if (!must_be_deterministic(file.path)) continue;
         judge(word, deterministic);
         if (is_ordered_by_address(code, word))
