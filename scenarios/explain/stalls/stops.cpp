@@ -46,7 +46,7 @@ Seq unused_change_in_log(const TraceQueries& run, const Record& event) {
     };
     const Record& change = run[run.last(changes(event.node), event.seq)];
     const Record& in_use = run[run.last(does(event.node, TraceKind::configured), event.seq)];
-    const ServerView server = run.view(event.node, event.seq);
+    const ServerView& server = run.view(event.node, event.seq);
     if (change.a <= in_use.a || server.term_at({change.a}) != raft::Term{change.term}) return 0;
     const Seq append = run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
     // libraft's log begins with the first members, which are no change.

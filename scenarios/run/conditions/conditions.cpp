@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -332,7 +333,7 @@ struct Evaluator {
 
 std::string answer_of(Evaluator evaluator, const Condition& condition) {
     std::visit(evaluator, condition.test);
-    return evaluator.answer;
+    return std::move(evaluator.answer);
 }
 
 }  // namespace

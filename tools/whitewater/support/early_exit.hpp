@@ -46,5 +46,8 @@ T or_refuse(Result<T> result) {
     if (!result) throw EarlyExit(report_errors(result.errors()));
     return *std::move(result);
 }
+inline void or_refuse(const Result<void>& result) {
+    if (!result) throw EarlyExit(report_errors(result.errors()));
+}
 
 }  // namespace whitewater::tools
