@@ -117,6 +117,9 @@ test('a link restores the view', async () => {
   const second = await open(chrome, file, { hash });
   assert.equal(await state(second.page), seen);
   await second.close();
+  const old = await open(chrome, file, { hash: `q=${encodeURIComponent('time>10 time<2s')}` });
+  assert.equal(await old.page.inputValue('#search'), 'time>10us time<2s');
+  await old.close();
   const garbage = await open(chrome, file, { hash: 'e=99999999&axis=zz&window=5-1&tab=%00&node=x&q=((&note=zz' });
   assert.deepEqual(garbage.problems.errors, []);
   assert.equal(await seqOf(garbage.page), await garbage.page.evaluate(() => window.whitewater.app.model.run.last));

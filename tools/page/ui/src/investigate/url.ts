@@ -53,7 +53,8 @@ export function fromHash(hash: string): Partial<View> {
   view.isFocused = !hasEvent || words.get('focus') === 'on';
   view.hidden = (words.get('hide') ?? '').split('.')
     .filter((word): word is Layer => layers.includes(word as Layer));
-  view.query = words.get('q') ?? '';
+  // In a link of 0.7 or earlier, a time without a unit is in microseconds.
+  view.query = (words.get('q') ?? '').replace(/(?<=(^|\s)time[<>=!]+[1-9][\d.]*)(?=\s|$)/g, 'us');
   const theme = one('theme', ['light', 'dark'] as const);
   if (theme) view.theme = theme;
   view.notes = words.getAll('note').flatMap((text) => {
