@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { act, answer, drop, editText, moveBy, notesOf, show, writeNote } from './actions.mjs';
 import { engine } from './engine.mjs';
 import {
   browser, canonical, draws, open, out, pageOfRun, pageOfText, root, settled, startPage, whitewater,
@@ -89,53 +90,6 @@ async function checkReload(page, note) {
   const screen = await screenOf(page);
   await reload(page);
   assert.deepEqual(await screenOf(page), screen, note);
-}
-
-const act = (page, step) => page.evaluate(async (text) => {
-  const { session, watch } = window.whitewater.router.frame;
-  await watch.change(session.act(text, watch.playback.time));
-}, step);
-
-const moveBy = (page, span) => page.evaluate(async (time) => {
-  const { session, watch } = window.whitewater.router.frame;
-  const goal = Math.max(0, watch.playback.time + time);
-  await session.show(goal);
-  watch.goTo(goal);
-}, span);
-
-async function editText(page, change) {
-  await page.getByRole('button', { name: 'Edit as text' }).click();
-  await page.fill('.w-editor textarea', change(await page.inputValue('.w-editor textarea')));
-  await page.getByRole('button', { name: 'Run it' }).click();
-  await page.waitForSelector('.w-editor', { state: 'hidden' });
-}
-
-async function show(page, view) {
-  await page.click(`[data-view=${view}]`);
-  await page.waitForSelector(`[data-view=${view}][aria-pressed=true]`);
-}
-
-async function drop(page, name, bytes) {
-  await page.evaluate(([title, content]) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([new Uint8Array(content)], title));
-    document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
-  }, [name, [...bytes]]);
-}
-
-async function writeNote(page, text) {
-  await page.click('#tab-notes');
-  await page.fill('#note', text);
-  await settled(page);
-}
-const notesOf = (page) => page.evaluate(() => window.whitewater.app.model.view.notes.map(({ text }) => text));
-
-// Does something that makes the page ask a question, and answers it. Returns the question.
-async function answer(page, reply, action) {
-  const [question] = await Promise.all([
-    page.waitForEvent('dialog').then((dialog) => dialog[reply]().then(() => dialog.message())), action()]);
-  await settled(page);
-  return question;
 }
 
 // Does one random thing that a user can do in Watch.
