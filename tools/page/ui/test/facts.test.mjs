@@ -56,7 +56,7 @@ test('the slow disk of the manual and the drift of a clock are highlighted', asy
   }
 });
 
-test('the README’s crash is dimmed, but not in a trace without an experiment', async () => {
+test('the README’s crash is dimmed, also in a trace that comes without a report', async () => {
   const { page, close } = await open(chromium, readmeRun);
   assert.doesNotMatch(await textsOf(page), /without it/);
   assert.match(await page.textContent('.opening .faults'), /still fails without 'crash leader' \(line 5\)/);
@@ -64,8 +64,8 @@ test('the README’s crash is dimmed, but not in a trace without an experiment',
   await close();
   call('run', 'failover.scenario', '--seed', '6', '--trace', 'failover.trace');
   const bare = await open(chromium, pageAround(readFileSync(join(out, 'failover.trace')), 'failover_bare'));
-  assert.equal(await bare.page.locator('.opening .faults').count(), 0);
-  assert.equal(await opacityOf(bare.page, 'crash n'), 1);
+  assert.match(await bare.page.textContent('.opening .faults'), /still fails without 'crash leader' \(line 5\)/);
+  assert.ok(await opacityOf(bare.page, 'crash n') < 1);
   await bare.close();
 });
 
