@@ -1,5 +1,7 @@
 // The stand-in for the course's Persister.
 
+//go:build go1.27
+
 package lab
 
 import (
@@ -157,7 +159,7 @@ func (l Log) has(position int, saved ww.Entry) bool {
 }
 
 func changedBlocks(before, now []byte) (keys []ww.Key) {
-	for i := 0; i*blockSize < len(before) || i*blockSize < len(now); i++ {
+	for i := 0; i*blockSize < max(len(before), len(now)); i++ {
 		if !bytes.Equal(block(before, i), block(now, i)) {
 			keys = append(keys, ww.Key{Name: strconv.Itoa(i), Value: block(now, i)})
 		}
@@ -166,10 +168,6 @@ func changedBlocks(before, now []byte) (keys []ww.Key) {
 }
 
 func block(data []byte, number int) []byte {
-	if len(data) <= number*blockSize {
-		return nil
-	} else if data = data[number*blockSize:]; len(data) > blockSize {
-		return data[:blockSize]
-	}
-	return data
+	begin := min(number*blockSize, len(data))
+	return data[begin:min(begin+blockSize, len(data))]
 }

@@ -36,11 +36,7 @@ func init() {
 		n := current.Load()
 		return n != nil && n.MixesVersions
 	}
-	codec.Refuse = func(sentence string) {
-		n := current.Load()
-		n.harness.Unobservable(sentence)
-		n.endProcess()
-	}
+	codec.Refuse = func(sentence string) { current.Load().abortRun(sentence) }
 }
 
 // decoder reads the header that this package puts before each message.

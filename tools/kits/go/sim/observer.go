@@ -28,8 +28,7 @@ func (n *Node) openDisk() {
 // refuse ends the run because of something that the calling goroutine has done.
 func refuse(deed string) {
 	if n := current.Load(); n != nil {
-		n.harness.Unobservable(placeOfCall() + " " + deed)
-		n.endProcess()
+		n.abortRun(placeOfCall() + " " + deed)
 	}
 }
 

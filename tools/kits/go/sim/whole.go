@@ -1,8 +1,11 @@
 // The clock and the stalls of a server that package whole runs.
 
+//go:build go1.27
+
 package sim
 
 import (
+	"cmp"
 	"runtime/debug"
 	"strings"
 	"time"
@@ -90,10 +93,7 @@ func (n *Node) stallWeightOf(here callSite) uint64 {
 	}
 	passed := n.now - *last
 	*last = n.now
-	if passed >= period {
-		return fullWeight
-	}
-	return uint64(passed * fullWeight / period)
+	return uint64(min(passed, period) * fullWeight / period)
 }
 
 // currentSite returns the callSite of the innermost frame in the server's own code, if there is
@@ -123,8 +123,5 @@ func moduleOf(name string) string {
 			longest = module.Path
 		}
 	}
-	if longest == "" {
-		return name
-	}
-	return longest
+	return cmp.Or(longest, name)
 }

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"os/exec"
+	"slices"
 	"strings"
 )
 
@@ -25,14 +26,11 @@ func Output(command *exec.Cmd) ([]byte, error) {
 // Indent returns the first lines of a command's error output, indented for quoting in our message.
 func Indent(complaints string) string {
 	const mostLines = 10
-	var lines []string
-	for _, line := range strings.Split(complaints, "\n") {
-		isProgress := strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "go: finding ") ||
+	isProgress := func(line string) bool {
+		return strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "go: finding ") ||
 			strings.HasPrefix(line, "go: downloading ")
-		if !isProgress {
-			lines = append(lines, line)
-		}
 	}
+	lines := slices.DeleteFunc(strings.Split(complaints, "\n"), isProgress)
 	if len(lines) > mostLines {
 		lines = append(lines[:mostLines], "…")
 	}

@@ -1,5 +1,7 @@
 // The calls that read, write, and resize a file.
 
+//go:build go1.27
+
 package files
 
 import (
@@ -37,9 +39,7 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 		return 0, err
 	}
 	*position = offset + int64(count)
-	if *position > node.size {
-		node.size = *position
-	}
+	node.size = max(node.size, *position)
 	change.Data = data[:count]
 	d.report(change, node)
 	if flags&syscall.O_SYNC == syscall.O_SYNC {

@@ -48,7 +48,8 @@ func (s *Stack) open(family, kind int) (int, errno) {
 		return 0, syscall.EAFNOSUPPORT
 	}
 	k := &socket{stack: s, local: netip.AddrPortFrom(netip.IPv4Unspecified(), 0),
-		options: options{}.clone(), isBlocking: kind&syscall.SOCK_NONBLOCK == 0}
+		isBlocking: kind&syscall.SOCK_NONBLOCK == 0}
+	k.options.settings = map[option]setting{}
 	return k.newDescriptor(), 0
 }
 

@@ -3,6 +3,7 @@
 package tcp
 
 import (
+	"maps"
 	"syscall"
 	"time"
 )
@@ -45,11 +46,7 @@ type options struct {
 }
 
 func (o options) clone() options {
-	settings := make(map[option]setting, len(o.settings))
-	for name, value := range o.settings {
-		settings[name] = value
-	}
-	o.settings = settings
+	o.settings = maps.Clone(o.settings)
 	return o
 }
 

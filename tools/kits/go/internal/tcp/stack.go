@@ -10,6 +10,7 @@
 package tcp
 
 import (
+	"slices"
 	"syscall"
 	"time"
 )
@@ -116,16 +117,12 @@ func (l *link) collect(now instant) {
 	for _, conn := range l.streams {
 		isDue = isDue || conn.nextSegment() <= now
 	}
-	alive := l.streams[:0]
 	for _, conn := range l.streams {
 		if isDue && conn.phase != ended {
 			conn.transmit(now)
 		}
-		if conn.phase != ended {
-			alive = append(alive, conn)
-		}
 	}
-	l.streams = alive
+	l.streams = slices.DeleteFunc(l.streams, func(conn *stream) bool { return conn.phase == ended })
 }
 
 // dispatch passes a segment to its stream. Without one, a dialer's segment for a listening port
