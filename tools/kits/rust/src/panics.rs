@@ -24,9 +24,7 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     if node.has_ended.get() {
         return;
     }
-    let payload = panic.payload();
-    let message = payload.downcast_ref::<String>().map(String::as_str);
-    let message = abi::text(message.or(payload.downcast_ref().copied()).unwrap_or_default());
+    let message = abi::text(panic.payload_as_str().unwrap_or_default());
     if let Some(location) = panic.location() {
         actions::log(format_args!("panicked at {}", short_place(location)));
     }

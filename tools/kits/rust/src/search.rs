@@ -1,12 +1,12 @@
 //! Builds an adapter and runs Whitewater on it, from `cargo test`.
 
+use std::env;
 use std::error::Error;
 use std::fs::{self, File};
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
-use std::{env, io};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -107,7 +107,8 @@ impl Search {
         fs::create_dir_all(&folder)?;
         {
             // Cargo writes the same file for a test with other features, maybe in another process.
-            let _lock = lock(&target)?;
+            let locked = File::open(&target)?;
+            locked.lock()?;
             fs::copy(self.build(&target)?, &adapter)?;
         }
         let seeds = self.seeds.as_ref();
@@ -164,11 +165,4 @@ fn program() -> Command {
 
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into()
-}
-
-/// Locks the folder until the result is dropped.
-fn lock(folder: &Path) -> io::Result<File> {
-    let file = File::open(folder)?;
-    file.lock()?;
-    Ok(file)
 }
