@@ -97,7 +97,7 @@ func (s *server) deliver(m message) {
 
 // label fills in the fields of `sent` that Whitewater's checks read, from the library's message.
 func label(sent *ww.Message, m message) {
-	sent.Kind = messageKind(get(m.Type))
+	sent.Kind = messageKinds[get(m.Type)]
 	sent.Answer = ww.AcceptedIf(!get(m.Reject))
 	sent.Term, sent.CommitIndex = get(m.Term), get(m.Commit)
 	sent.Index, sent.LastTerm = get(m.Index), get(m.LogTerm)
@@ -118,29 +118,22 @@ func label(sent *ww.Message, m message) {
 	}
 }
 
-// messageKind returns Whitewater's kind for a type of message. A heartbeat counts as an
-// AppendEntries without entries, and its response as a reply that acknowledges no entry.
-func messageKind(kind pb.MessageType) ww.MessageKind {
-	switch kind {
-	case pb.MsgVote:
-		return ww.RequestVote
-	case pb.MsgVoteResp:
-		return ww.RequestVoteReply
-	case pb.MsgPreVote:
-		return ww.PreVote
-	case pb.MsgPreVoteResp:
-		return ww.PreVoteReply
-	case pb.MsgApp, pb.MsgHeartbeat:
-		return ww.AppendEntries
-	case pb.MsgAppResp, pb.MsgHeartbeatResp:
-		return ww.AppendEntriesReply
-	case pb.MsgSnap:
-		return ww.InstallSnapshot
-	case pb.MsgTimeoutNow:
-		return ww.TimeoutNow
-	case pb.MsgProp, pb.MsgTransferLeader, pb.MsgReadIndex, pb.MsgReadIndexResp:
-		return ww.PlainMessage
-	default:
-		return ww.OtherMessage
-	}
+// messageKinds has Whitewater's kind for each type of message; any other type is an OtherMessage. A
+// heartbeat counts as an AppendEntries without entries, and its response as a reply that
+// acknowledges no entry.
+var messageKinds = map[pb.MessageType]ww.MessageKind{
+	pb.MsgVote:           ww.RequestVote,
+	pb.MsgVoteResp:       ww.RequestVoteReply,
+	pb.MsgPreVote:        ww.PreVote,
+	pb.MsgPreVoteResp:    ww.PreVoteReply,
+	pb.MsgApp:            ww.AppendEntries,
+	pb.MsgHeartbeat:      ww.AppendEntries,
+	pb.MsgAppResp:        ww.AppendEntriesReply,
+	pb.MsgHeartbeatResp:  ww.AppendEntriesReply,
+	pb.MsgSnap:           ww.InstallSnapshot,
+	pb.MsgTimeoutNow:     ww.TimeoutNow,
+	pb.MsgProp:           ww.PlainMessage,
+	pb.MsgTransferLeader: ww.PlainMessage,
+	pb.MsgReadIndex:      ww.PlainMessage,
+	pb.MsgReadIndexResp:  ww.PlainMessage,
 }
