@@ -68,11 +68,9 @@ func awaitPredecessor(m *whole.Machine) {
 // awaitCaller returns the host of the first member that connects to this machine. Members connect
 // once they have added it, so a waiting machine needn't poll, nor know who the members are by now.
 func awaitCaller(id uint64) string {
-	listener, err := net.Listen("tcp", urlOf(id, peerPort).Host)
-	check(err)
+	listener := must(net.Listen("tcp", urlOf(id, peerPort).Host))
 	defer listener.Close()
-	connection, err := listener.Accept()
-	check(err)
+	connection := must(listener.Accept())
 	defer connection.Close()
 	return connection.RemoteAddr().(*net.TCPAddr).IP.String()
 }

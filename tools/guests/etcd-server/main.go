@@ -103,9 +103,8 @@ func (s *server) connect() {
 	s.kv, s.watches.server = s.admin, s
 	s.watches.api = adapter.WatchServerToWatchClient(v3rpc.NewWatchServer(s.etcd.Server))
 	if s.Options["api"] == "grpc" {
-		client, err := clientv3.New(clientv3.Config{
-			Endpoints: []string{urlOf(s.ID, clientPort).Host}, Logger: zap.NewNop()})
-		check(err)
+		client := must(clientv3.New(clientv3.Config{
+			Endpoints: []string{urlOf(s.ID, clientPort).Host}, Logger: zap.NewNop()}))
 		s.kv, s.watches.api = client, pb.NewWatchClient(client.ActiveConnection())
 	}
 }
@@ -144,8 +143,9 @@ func (s *server) Shutdown() {
 	s.etcd.Close()
 }
 
-func check(err error) {
+func must[T any](value T, err error) T {
 	if err != nil {
 		panic(err)
 	}
+	return value
 }

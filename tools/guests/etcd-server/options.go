@@ -87,8 +87,8 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 		c.SnapshotCount = math.MaxInt64
 	}
 
-	c.BackendBatchInterval = duration(m.Options["commit-interval"])
-	c.BackendBatchLimit = number(m.Options["commit-limit"])
+	c.BackendBatchInterval = must(time.ParseDuration(m.Options["commit-interval"]))
+	c.BackendBatchLimit = must(strconv.Atoi(m.Options["commit-limit"]))
 	if m.Options["private-limits"] == "tiny" {
 		for _, limit := range privateLimits {
 			*limit = 2
@@ -97,9 +97,9 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 	more := versioned{
 		peerURLs:         []url.URL{*urlOf(m.ID, peerPort)},
 		clientURLs:       []url.URL{*urlOf(m.ID, clientPort)},
-		segmentBytes:     number(m.Options["segment-bytes"]),
-		compactionBatch:  number(m.Options["compaction-batch"]),
-		progressInterval: duration(m.Options["progress-interval"]),
+		segmentBytes:     must(strconv.Atoi(m.Options["segment-bytes"])),
+		compactionBatch:  must(strconv.Atoi(m.Options["compaction-batch"])),
+		progressInterval: must(time.ParseDuration(m.Options["progress-interval"])),
 	}
 	if m.Options["api"] == "grpc" {
 		more.openClientURLs = more.clientURLs
@@ -121,16 +121,4 @@ func newLogger(m *whole.Machine) *zap.Logger {
 		EncodeDuration: zapcore.StringDurationEncoder, EncodeTime: zapcore.ISO8601TimeEncoder})
 	trace := zapcore.NewCore(encoder, zapcore.AddSync(m), level)
 	return zap.New(zapcore.NewTee(trace, snapshotWatch{m.ReportSnapshots()}))
-}
-
-func number(text string) int {
-	value, err := strconv.Atoi(text)
-	check(err)
-	return value
-}
-
-func duration(text string) time.Duration {
-	value, err := time.ParseDuration(text)
-	check(err)
-	return value
 }
