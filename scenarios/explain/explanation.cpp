@@ -58,6 +58,10 @@ void add_new(std::vector<T>& list, const std::vector<T>& added) {
         if (each != T{} && !std::ranges::contains(list, each)) list.push_back(each);
 }
 
+sim::Seq event_of(const Sentence& sentence) {
+    return sentence.events.front();
+}
+
 Sentence sentence_of(const Step& step) {
     Sentence sentence{words_of(step), {}};
     for (const Statement& statement : step.statements) {
@@ -120,8 +124,6 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
         });
     }
     if (!explanation.is_decision) explanation.rule.clear();
-    if (explanation.is_decision) explanation.decision = explanation.gist;
-    if (!explanation.rule.empty()) explanation.decision += " " + explanation.rule;
     if (cause == steps.end()) cause = first_with(shows_the_failure);
     if (!steps.empty()) explanation.cause = (cause == steps.end() ? steps.back() : *cause).seq();
 }
@@ -176,16 +178,14 @@ Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, si
 
 // Adds the evidence and what the Raft logged.
 Explanation with_evidence(Explanation explanation, const sim::Trace& trace) {
-    GuestLog log(trace);
-    for (Sentence& each : explanation.sentences) {
-        const sim::Seq seq = each.events.front();
-        // The sentence about a refused start quotes these lines already.
-        if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot &&
-            !has_stopped_unexplained(explanation, trace))
-            each.log = log.take_lines_of(seq);
-    }
+    const auto cause = std::ranges::find(explanation.sentences, explanation.cause, event_of);
+    // The sentence about a refused start quotes these lines already.
+    if (cause != explanation.sentences.end() &&
+        trace.records[explanation.cause - 1].kind != sim::Kind::boot &&
+        !has_stopped_unexplained(explanation, trace))
+        cause->log = lines_logged_at(explanation.cause, trace);
     if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")
-        explanation.complaint = log.most_frequent_warning();
+        explanation.complaint = most_frequent_warning(trace);
     explanation.evidence = evidence_for(explanation, trace);
     return explanation;
 }
@@ -231,10 +231,6 @@ void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
     all.insert(later, added);
 }
 
-bool has_sentence_about(sim::Seq event, const std::vector<Sentence>& all) {
-    return std::ranges::any_of(all, [&](const Sentence& told) { return told.events[0] == event; });
-}
-
 bool names_line(const Statement& statement) {
     return std::ranges::any_of(statement.facts, [](const CitedFact& fact) {
         const auto* cited = std::get_if<CitedEvent>(&fact);
@@ -249,7 +245,6 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.is_decision = decision.is_mistake;
     explanation.rule = decision.rule;
     explanation.check.clear();
-    explanation.decision = explanation.is_decision ? decision.words() : "";
     explanation.gist = decision.gist;
     Sentence sentence{decision.words(), decision.events()};
     sentence.abridged = decision.text;
@@ -300,7 +295,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     std::vector<Sentence>& all = explanation.sentences;
     for (Sentence& sentence : sentences_of(story, trace)) {
         sentence.abridged = "";  // a report shows the files in a section of their own
-        if (sentence.events.size() > 1 || !has_sentence_about(sentence.events[0], all))
+        if (sentence.events.size() > 1 || !std::ranges::contains(all, event_of(sentence), event_of))
             insert_in_order(sentence, all);
     }
     std::optional<Sentence> lead = start_in_other_version(trace);
@@ -324,7 +319,6 @@ bool is_fault_of_voters(const raft::Violation& violation, const TraceIndex& inde
 
 void withdraw_blame(Explanation& explanation) {
     explanation.is_decision = false;
-    explanation.decision.clear();
     explanation.rule.clear();
 }
 
@@ -348,7 +342,7 @@ void mark_described_event(Explanation& explanation, const TraceIndex& index) {
     const std::string words = index.happened(described).text;
     if (check == raft::Check::latest_configuration && !index.is(described, TraceKind::configured))
         explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
-    if (!has_sentence_about(described, explanation.sentences))
+    if (!std::ranges::contains(explanation.sentences, described, event_of))
         insert_in_order({words, {described}}, explanation.sentences);
 }
 
@@ -366,10 +360,6 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     if (grave != nullptr && is_fault_of_voters(*grave, index) && explanation.cause == grave->event)
         withdraw_blame(explanation);
     mark_described_event(explanation, index);
-    if (explanation.is_decision)
-        if (const Statement input = run.trigger_sentence(explanation.cause);
-            is_confirmed(input, trace))
-            explanation.decision.insert(0, input.text);
     const decisions::WrongDecision decision = unreported_decision(run, explanation);
     if (decision && confirm(*decision, trace, explanation)) {
         // If a stall has no known mistake, the reader needs all that is known to find it.

@@ -31,17 +31,13 @@ struct Explanation {
     // debugger stops here, and the page opens here. 0: there are no sentences.
     sim::Seq cause = 0;
     bool is_decision = false;  // a rule shows that a server decided wrongly at `cause`
-    // That decision in a few sentences that stand alone: which server did or omitted what, on which
-    // input, and what a correct Raft does. The sentence about `cause` may say more. Empty unless
-    // `is_decision`.
-    std::string decision{};
     // One sentence about `cause`: who did what and, for a decision, why that is wrong. It is empty
     // if the failure itself is the first sign.
     std::string gist{};
     std::vector<sim::Seq> evidence{};  // a few events that show the cause and the harm, by time
-    std::string complaint{};  // a warning that another Raft keeps logging while it is stalled
-    std::string rule{};   // the sentence of `decision` that says what a correct Raft does, if any
-    std::string check{};  // the check whose violation `gist` states; empty: none
+    std::string complaint{};     // a warning that another Raft keeps logging while it is stalled
+    std::string rule{};          // a sentence that says what a correct Raft does instead, if any
+    std::string check{};         // the check whose violation `gist` states; empty: none
     std::string wrong_answer{};  // the headline of the history's violation, if it has one
     // Says that the message behind `cause` was late, duplicated, or from an earlier term, and why.
     std::string unusual{};

@@ -31,14 +31,14 @@ bool may_have_lines(const Record& event) {
 // Returns a sentence that quotes the warning or error that one server logged most often in the
 // second half of the run, because that often names the reason for a stall. Lines that differ only
 // in digits count as one. Returns an empty string if no line came three times.
-std::string GuestLog::most_frequent_warning() const {
+std::string most_frequent_warning(const sim::Trace& trace) {
     constexpr std::size_t repetitions = 3;
     std::map<std::pair<NodeId, std::string>, std::size_t> counts;
     std::size_t highest_count = repetitions - 1;  // a line must beat this count to be quoted
     std::string complaint;
-    for (const Record& event : trace_.records) {
-        if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
-        for (const std::string_view line : lines_of(trace_.text_of(event.seq))) {
+    for (const Record& event : trace.records) {
+        if (event.time.us < trace.records.back().time.us / 2 || !may_have_lines(event)) continue;
+        for (const std::string_view line : lines_of(trace.text_of(event.seq))) {
             if (!has_any(line, {"WARN", "warn", "ERRO", "error", "failed"})) continue;
             if (has_any(line, {"DEBUG"})) continue;
             const std::size_t count = ++counts[{event.node, without_digits(line)}];
@@ -52,25 +52,23 @@ std::string GuestLog::most_frequent_warning() const {
 }
 
 // Returns the first lines that the Raft logged during the call in which the event happened. A trace
-// attaches them to the call's input and to the events that it caused. Each call's lines are
-// returned only once, so that an explanation doesn't repeat them.
-std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
-    const Record& event = trace_.records[seq - 1];
+// attaches them to the call's input and to the events that it caused.
+std::vector<std::string> lines_logged_at(Seq seq, const sim::Trace& trace) {
+    const Record& event = trace.records[seq - 1];
     // A cause on another node or at an earlier time, such as the call that set a timer, is not part
     // of this call. Then the event is itself the input.
-    const bool has_input = event.cause != 0 && trace_.records[event.cause - 1].node == event.node &&
-                           trace_.records[event.cause - 1].time == event.time;
+    const bool has_input = event.cause != 0 && trace.records[event.cause - 1].node == event.node &&
+                           trace.records[event.cause - 1].time == event.time;
     const Seq input = has_input ? event.cause : seq;
     std::vector<std::string> lines;
-    if (!taken_.insert(input).second) return lines;
-    for (Seq position = input; position <= trace_.records.size(); ++position) {
-        const Record& record = trace_.records[position - 1];
+    for (Seq position = input; position <= trace.records.size(); ++position) {
+        const Record& record = trace.records[position - 1];
         // All events of one call have the same simulated time.
         if (record.time != event.time) break;
         const bool is_of_call =
             record.node == event.node && (position == input || record.cause == input);
         if (!is_of_call || !may_have_lines(record)) continue;
-        std::string text(trace_.text_of(position));
+        std::string text(trace.text_of(position));
         // A stall's text is a place in the code, which shouldn't pass for the Raft's own words.
         if (has_kind(record, TraceKind::stalled) && !text.empty())
             text.insert(0, "(Whitewater) a thread stalls in ");

@@ -1,7 +1,6 @@
 // Reads the lines that a guest has logged, which a trace keeps as the texts of events.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -9,24 +8,12 @@
 
 namespace whitewater::explain {
 
-// The diagnostic output (not the Raft log) of a Raft that runs through an adapter.
-class GuestLog {
-  public:
-    // `trace` must outlive it.
-    explicit GuestLog(const sim::Trace& trace) : trace_(trace) {}
+// Returns the first lines of diagnostic output that the Raft logged while it handled the input
+// behind the event. REQUIRES: the trace has the event.
+std::vector<std::string> lines_logged_at(sim::Seq seq, const sim::Trace& trace);
 
-    // Returns the first lines that the Raft logged while it handled the input behind the event.
-    // Returns none if it has already returned the lines of that input. REQUIRES: the trace has the
-    // event.
-    std::vector<std::string> take_lines_of(sim::Seq seq);
-
-    // Returns "n1 logged at least 57 lines like this: ..." for the most frequent warning or error
-    // in the second half of the run's time, or an empty string.
-    std::string most_frequent_warning() const;
-
-  private:
-    const sim::Trace& trace_;
-    std::set<sim::Seq> taken_;  // the inputs whose lines were returned
-};
+// Returns "n1 logged at least 57 lines like this: ..." for the most frequent warning or error in
+// the second half of the run's time, or an empty string.
+std::string most_frequent_warning(const sim::Trace& trace);
 
 }  // namespace whitewater::explain

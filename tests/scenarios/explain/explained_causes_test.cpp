@@ -110,13 +110,16 @@ TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
     EXPECT_PRED_FORMAT2(IsSubstring, "refused in the end, because the candidate's log was behind",
                         run.text());
     EXPECT_PRED_FORMAT2(IsSubstring, "n4, a learner in term 2, refused its vote", cause_of(run));
-    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes", run.explanation.decision);
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes", cause_of(run));
+    EXPECT_TRUE(run.explanation.is_decision);
 }
 
 TEST(ExplainedWait, EndsBeforeTheLaterWritesThatGotTheClusterGoing) {
+    const ExplainedRun& run = run_of("lost_append_not_resent");
+    EXPECT_TRUE(run.explanation.is_decision);
     EXPECT_PRED_FORMAT2(IsSubstring,
                         "which was lost. In this term, it had no acknowledgment from n2 of entry 3",
-                        run_of("lost_append_not_resent").explanation.decision);
+                        cause_of(run));
 }
 
 TEST(ExplainedCause, IsNotCalledHarmlessIfSomethingGraverFollows) {
@@ -125,7 +128,9 @@ TEST(ExplainedCause, IsNotCalledHarmlessIfSomethingGraverFollows) {
         const auto& all = run.trace.findings;
         if (std::ranges::all_of(all, [](const auto& f) { return f.gravity == "advice"; })) continue;
         if (run.text().contains("harmless")) ++both;
-        EXPECT_FALSE(run.explanation.decision.contains("harmless")) << run.name;
+        if (!run.explanation.is_decision) continue;
+        EXPECT_FALSE((run.explanation.gist + run.explanation.rule).contains("harmless"))
+            << run.name;
     }
     EXPECT_GE(both, 1U);
 }
@@ -149,7 +154,7 @@ TEST(ExplainedDecision, BlamesNobodyInAHealthyRunThatIsCalledAStall) {
             {.verdict = "liveness", .name = "recovery", .at = trace.records.back().time}};
         const explain::Explanation explanation =
             explain::explain(trace, {raft::Findings{}, linearizability::Verdict{}});
-        EXPECT_EQ(explanation.decision, "") << seed;
+        EXPECT_FALSE(explanation.is_decision) << seed;
         EXPECT_EQ(explanation.refuted, std::vector<std::string>{}) << seed;
     }
 }
@@ -184,7 +189,7 @@ TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
     EXPECT_PRED_FORMAT2(IsSubstring, "n3 had crashed since it sent it", run.text());
 }
 
-TEST(GuestLog, HasTheLinesOfOneCallOnce) {
+TEST(GuestLog, HasTheLinesOfOneCallAtEachOfItsEvents) {
     sim::Trace trace;
     const auto add = [&](sim::Kind kind, NodeId server, sim::Seq cause, std::string_view text) {
         const sim::Seq seq = trace.records.size() + 1;
@@ -195,9 +200,9 @@ TEST(GuestLog, HasTheLinesOfOneCallOnce) {
     add(sim::Kind::send, node(1), 1, "the words of a message");
     add(sim::Kind::disk_write, node(1), 1, "saved");
     add(sim::Kind::timer_fired, node(2), 0, "another server");
-    explain::GuestLog log(trace);
-    EXPECT_EQ(log.take_lines_of(2), (std::vector<std::string>{"timeout", "standing", "saved"}));
-    EXPECT_EQ(log.take_lines_of(3), std::vector<std::string>{});
+    const std::vector<std::string> lines{"timeout", "standing", "saved"};
+    EXPECT_EQ(explain::lines_logged_at(2, trace), lines);
+    EXPECT_EQ(explain::lines_logged_at(3, trace), lines);
 }
 
 }  // namespace

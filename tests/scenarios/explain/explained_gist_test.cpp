@@ -100,9 +100,9 @@ TEST(Complaint, IsTheErrorThatAServerStillRepeatsAtTheEnd) {
     log(20, "[ERROR] cannot reach n3, attempt ");
     log(18, "[INFO] heartbeat ");
     log(2, "[ERROR] log not found at ");
-    EXPECT_EQ(explain::GuestLog(trace).most_frequent_warning(), "");
+    EXPECT_EQ(explain::most_frequent_warning(trace), "");
     log(1, "[ERROR] log not found at ");
-    EXPECT_EQ(explain::GuestLog(trace).most_frequent_warning(),
+    EXPECT_EQ(explain::most_frequent_warning(trace),
               "n2 logged at least 3 lines like this: [ERROR] log not found at 41");
 }
 
