@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
-#include "scenarios/explain/builder/related_violations.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
 #include "scenarios/explain/diverged_state.hpp"
 #include "scenarios/explain/file_story.hpp"

@@ -75,7 +75,8 @@ class OwnStateStory {
         if (of_kind(Kind::crash, Kind::pause, Kind::resume)(event) ||
             (event.kind == Kind::boot && event.a > 1))
             return Topic::lifecycle;
-        if (of_kind(Kind::fault_on, Kind::fault_off)(event) && !is_shown_elsewhere(event))
+        if (of_kind(Kind::fault_on, Kind::fault_off)(event) &&
+            !trace_.is_shown_by_other_events(event.seq))
             return Topic::fault;
         if (event.kind == Kind::file_error || step_kind(event) == StepKind::closing)
             return Topic::fault;
@@ -86,15 +87,6 @@ class OwnStateStory {
         if (!involved_.contains(event.node)) return std::nullopt;
         if (has_kind(event, snapshot_loaded)) return Topic::snapshot;
         return has_kind(event, stalled) ? std::optional(Topic::stall) : std::nullopt;
-    }
-
-    // Returns true if another event already shows this fault, so that it needs no sentence. That is
-    // so for a crash, a pause, and a repair, and for the faults of `elect`, which the election
-    // shows.
-    bool is_shown_elsewhere(const Record& fault) const {
-        const Seq begin =
-            trace_.previous(EventPattern{Kind::fault_on}.at_index(fault.a), fault.seq);
-        return begin == 0 || trace_.is_shown_by_other_events(begin);
     }
 
     // Returns the sentence about one event in the story of a server whose state machine we can't
@@ -153,15 +145,15 @@ class OwnStateStory {
     std::string activity_at(const Record& crash) const {
         // Stalled threads' events, by the time that each stall had left.
         std::map<std::uint64_t, Seq> stalls;
-        for (Seq seq = crash.seq - 1; seq > 0; --seq) {
-            const Record& event = trace_.event(seq);
-            if (event.node != crash.node) continue;
+        for (const Record& event :
+             trace_.events_of(crash.node, 0, crash.seq) | std::views::reverse) {
             if (event.kind == Kind::boot) break;
             const auto age = static_cast<std::uint64_t>((crash.time - event.time).us);
             if (age == 0 && event.kind == Kind::send && is_client(event.peer))
                 return fmt::format(" It had just answered {}.",
                                    kv::operation_text(event.peer, trace_.request(event.op)));
-            if (has_kind(event, TraceKind::stalled) && age < event.a) stalls[event.a - age] = seq;
+            if (has_kind(event, TraceKind::stalled) && age < event.a)
+                stalls[event.a - age] = event.seq;
         }
         return stalls.empty() ? ""
                               : " A thread was stalled" + place_of(stalls.begin()->second) + ".";

@@ -236,5 +236,15 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
 // Adds a step to the explanation for each running server that waits for something at the end of the
 // trace, and one for the first client that does.
 void add_waits(TraceIndex& trace, Steps& steps);
+// Tells the node's requests after the event `since`, and what became of them, in a statement about
+// its last event. The topic is `silence` if it sent none.
+Statement wait_of(const TraceIndex& trace, NodeId node, Seq since);
+
+// related_violations.cpp: the violations that an explanation is about
+
+// Returns the violation that the trace's failure consists of, those that it depends on, and the
+// later ones. An earlier violation about another term, vote, entry, or read is left out, because it
+// may be a harmless bug of the library.
+raft::Findings related_violations(const raft::Findings& violations, const sim::Trace& trace);
 
 }  // namespace whitewater::explain

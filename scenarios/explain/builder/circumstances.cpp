@@ -48,10 +48,8 @@ std::optional<Replies> replies_before(TraceIndex& trace, Seq seq) {
     const ServerView& view = trace.server(leader, seq);
     if (view.role != raft::Role::leader || trace.servers().size() < 2) return std::nullopt;
     Replies replies{{}, trace.servers() - NodeSet::of(leader), view.term, {}};
-    for (Seq earlier = 1; earlier < seq; ++earlier) {
-        const Record& arrival = trace.event(earlier);
-        if (arrival.node != leader || !is_arrival(arrival, MessageKind::append_entries_reply))
-            continue;
+    for (const Record& arrival : trace.events_of(leader, 0, seq)) {
+        if (!is_arrival(arrival, MessageKind::append_entries_reply)) continue;
         const auto outcome = trace.details(arrival.msg).find(TraceDetail::outcome);
         const auto fetch_term = kv::last_term_of_fetch(arrival, trace.details(arrival.msg));
         if (!outcome && !fetch_term) return std::nullopt;
@@ -62,7 +60,7 @@ std::optional<Replies> replies_before(TraceIndex& trace, Seq seq) {
                        : outcome == static_cast<std::uint64_t>(kv::MessageOutcome::accepted);
         if (!is_accepted || Term{arrival.term} != view.term) continue;
         Replies::FromPeer& reply = replies.peers[arrival.peer];
-        reply = {std::max(reply.highest, arrival.a), earlier};
+        reply = {std::max(reply.highest, arrival.a), arrival.seq};
         replies.silent.erase(arrival.peer);
     }
     replies.statement = trace.about(seq, Topic::circumstance).cite(trace.state(leader, seq));

@@ -34,11 +34,8 @@ Ballots ballots_of(const TraceIndex& trace, Seq election) {
         if (has_voted) ballots.uncounted.insert(voter);
         ballots.facts.push_back((has_voted ? some : none)(votes, 0, election));
     }
-    for (Seq seq = start + 1; seq <= election; ++seq) {
-        const Record& event = trace.event(seq);
-        if (event.node != won.node || event.term != won.term ||
-            !has_kind(event, TraceKind::vote_received))
-            continue;
+    for (const Record& event : trace.events_of(won.node, start, election + 1)) {
+        if (event.term != won.term || !has_kind(event, TraceKind::vote_received)) continue;
         if (ballots.votes.contains(event.peer)) {
             ballots.repeated.insert(event.peer);
         } else if (ballots.uncounted.contains(event.peer)) {
@@ -293,10 +290,9 @@ void ExplanationBuilder::add_premature_change(Seq election) {
 // between.
 void ExplanationBuilder::add_votes_in_term(NodeId voter, Term term) {
     std::vector<Seq> votes;
-    for (Seq seq = 1; seq <= trace_.last() && votes.size() < 3; ++seq) {
-        const Record& record = trace_.event(seq);
-        const bool is_vote = trace_.is(seq, TraceKind::voted) && record.peer != nobody;
-        if (is_vote && record.node == voter && record.term == term.value) votes.push_back(seq);
+    for (const Record& record : trace_.events_of(voter, 0)) {
+        const bool is_vote = has_kind(record, TraceKind::voted) && record.peer != nobody;
+        if (is_vote && record.term == term.value && votes.size() < 3) votes.push_back(record.seq);
     }
     for (std::size_t i = 0; i < votes.size(); ++i) {
         const Seq end = i + 1 < votes.size() ? votes[i + 1] : trace_.last();
@@ -324,13 +320,11 @@ void ExplanationBuilder::add_forgotten_vote(Seq vote, Seq before) {
 // Adds each crash of the server between the two events, and the restart after it.
 void ExplanationBuilder::add_restarts(NodeId server, Seq after, Seq before) {
     Seq crash = 0;
-    for (Seq seq = after + 1; seq < before; ++seq) {
-        const Record& record = trace_.event(seq);
-        if (record.node != server) continue;
-        if (record.kind == Kind::crash) crash = seq;
-        if (crash != 0 && trace_.is(seq, TraceKind::recovered)) {
+    for (const Record& record : trace_.events_of(server, after, before)) {
+        if (record.kind == Kind::crash) crash = record.seq;
+        if (crash != 0 && has_kind(record, TraceKind::recovered)) {
             add_event(detail, crash);
-            steps_.add(detail, restart_at(trace_, seq));
+            steps_.add(detail, restart_at(trace_, record.seq));
             crash = 0;
         }
     }

@@ -221,19 +221,17 @@ void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
 // Adds the last acknowledgment of the entry before the crash, if the server had not synced the
 // entry.
 void ExplanationBuilder::add_unsynced_ack(NodeId server, EntryId entry, Seq crash) {
-    for (Seq seq = crash; seq >= 1; --seq) {
-        const Record& each = trace_.event(seq);
-        if (each.node != server) continue;
-        if (trace_.is(seq, TraceKind::recovered)) return;
-        if (!trace_.is(seq, TraceKind::ack_sent) || each.a < entry.index.value) continue;
-        if (!trace_.has_entry(server, entry, seq)) return;
-        const CitedState state = trace_.state(server, seq);
+    for (const Record& event : trace_.events_of(server, 0, crash) | std::views::reverse) {
+        if (has_kind(event, TraceKind::recovered)) return;
+        if (!has_kind(event, TraceKind::ack_sent) || event.a < entry.index.value) continue;
+        if (!trace_.has_entry(server, entry, event.seq)) return;
+        const CitedState state = trace_.state(server, event.seq);
         if (state.durable >= entry.index) return;
-        Statement early(seq, Topic::action);
+        Statement early(event.seq, Topic::action);
         early.add(
             "{0.node} acknowledged the log up to entry {0.index} to {0.peer}, but its disk held "
             "the log only up to entry {1.durable}.",
-            {trace_.cite(seq, does(server, TraceKind::ack_sent)), state});
+            {trace_.cite(event.seq, does(server, TraceKind::ack_sent)), state});
         early.as_mistake(early.text);
         return steps_.add(detail, {early});
     }
@@ -242,14 +240,12 @@ void ExplanationBuilder::add_unsynced_ack(NodeId server, EntryId entry, Seq cras
 // Returns the last event that removed the entry from the server's log; 0 if there is none.
 Seq ExplanationBuilder::lost_at(NodeId server, EntryId entry, Seq after) {
     Seq lost = 0;
-    for (Seq seq = after + 1; seq <= trace_.last(); ++seq) {
-        const Record& each = trace_.event(seq);
-        if (each.node != server) continue;
-        const bool removed = trace_.is(seq, TraceKind::truncated) && each.a <= entry.index.value;
-        const bool may_lose = removed || each.kind == Kind::crash;
-        if (may_lose && trace_.has_entry(server, entry, seq - 1) &&
-            !trace_.has_entry(server, entry, seq))
-            lost = seq;
+    for (const Record& event : trace_.events_of(server, after)) {
+        const bool removed = has_kind(event, TraceKind::truncated) && event.a <= entry.index.value;
+        const bool may_lose = removed || event.kind == Kind::crash;
+        if (may_lose && trace_.has_entry(server, entry, event.seq - 1) &&
+            !trace_.has_entry(server, entry, event.seq))
+            lost = event.seq;
     }
     return lost;
 }

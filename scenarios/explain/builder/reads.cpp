@@ -23,10 +23,8 @@ bool follows_older_reply(const TraceIndex& trace, const Record& served) {
 std::optional<Statement> unconfirmed_read(const TraceIndex& trace, const Record& served) {
     const Call& call = *trace.call(served.op);
     NodeSet heard;
-    for (Seq seq = call.invoke; seq < served.seq; ++seq)
-        if (const Record& event = trace.event(seq);
-            event.kind == Kind::deliver && event.node == served.node)
-            heard.insert(event.peer);
+    for (const Record& event : trace.events_of(served.node, call.invoke, served.seq))
+        if (event.kind == Kind::deliver) heard.insert(event.peer);
     heard = heard & trace.servers();
     const raft::Configuration members = trace.members(served.seq);
     if (members.is_met_by(heard | NodeSet::of(served.node))) return std::nullopt;

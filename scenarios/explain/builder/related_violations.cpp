@@ -1,11 +1,9 @@
 // Leaves out the earlier violations on which the failure doesn't depend.
-#include "scenarios/explain/builder/related_violations.hpp"
-
 #include <algorithm>
 #include <vector>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "scenarios/explain/events/vocabulary.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 
 namespace whitewater::explain {

@@ -14,12 +14,10 @@ namespace {
 const Record& durable_state(const TraceIndex& trace, NodeId server, Seq seq, Statement& statement) {
     Seq held = 0;
     std::vector<Seq> writes;  // that are not synced yet
-    for (Seq earlier = 1; earlier <= seq; ++earlier) {
-        const Record& event = trace.event(earlier);
-        if (event.node != server) continue;
+    for (const Record& event : trace.events_of(server, 0, seq + 1)) {
         if (event.kind == Kind::crash) writes.clear();
-        if (has_kind(event, TraceKind::persisting)) writes.push_back(earlier);
-        if (has_kind(event, TraceKind::recovered)) held = earlier;
+        if (has_kind(event, TraceKind::persisting)) writes.push_back(event.seq);
+        if (has_kind(event, TraceKind::recovered)) held = event.seq;
         // In both events, `b` is the write's token.
         while (has_kind(event, TraceKind::persisted) && !writes.empty() &&
                trace.event(writes.front()).b <= event.b) {
@@ -64,10 +62,8 @@ std::optional<Statement> torn_record(const TraceIndex& trace, const Record& rest
     }));
     if (crash == 0 || loss.b == 0 || loss.b >= loss.a) return std::nullopt;
     std::map<std::uint64_t, Seq> written;  // by index
-    for (Seq seq = 1; seq < crash; ++seq) {
-        const Record& event = trace.event(seq);
-        if (event.node != server) continue;
-        if (has_kind(event, TraceKind::appended)) written[event.a] = seq;
+    for (const Record& event : trace.events_of(server, 0, crash)) {
+        if (has_kind(event, TraceKind::appended)) written[event.a] = event.seq;
         if (has_kind(event, TraceKind::truncated))
             written.erase(written.lower_bound(event.a), written.end());
     }

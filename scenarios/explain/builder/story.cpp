@@ -346,11 +346,10 @@ class Milestones {
     void add_lost_bytes(const Record& crash) {
         // This style always loses all unsynced bytes.
         if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;
-        for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
-            const Record& loss = trace_.event(seq);
+        for (const Record& loss : trace_.between(crash.seq)) {
             if (loss.kind != Kind::disk_lost || loss.cause != crash.seq) return;
             steps_.add(Step::Importance::context,
-                       {trace_.happened(crash.seq), trace_.happened(seq)});
+                       {trace_.happened(crash.seq), trace_.happened(loss.seq)});
         }
     }
 

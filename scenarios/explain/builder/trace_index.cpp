@@ -66,6 +66,12 @@ void TraceIndex::add_to_downtimes(const Record& each) {
     }
 }
 
+std::span<const Record> TraceIndex::between(Seq after, Seq before) const {
+    before = std::min(before, last() + 1);
+    if (before <= after) return {};
+    return {trace_.records.data() + after, static_cast<std::size_t>(before - after - 1)};
+}
+
 bool TraceIndex::has_entry(NodeId node, EntryId entry, Seq seq) {
     const std::uint64_t index = entry.index.value;
     if (index == 0) return false;
@@ -111,8 +117,9 @@ Seq TraceIndex::end_of_fault(Seq fault) const {
     return next(EventPattern{Kind::fault_off}.at_index(event(fault).a), fault);
 }
 
-bool TraceIndex::is_shown_by_other_events(Seq fault) const {
-    return sim::row_of(event(fault)).course == FaultRow::Course::repairs ||
+bool TraceIndex::is_shown_by_other_events(Seq seq) const {
+    const Seq fault = previous(EventPattern{Kind::fault_on}.at_index(event(seq).a), seq);
+    return fault == 0 || sim::row_of(event(fault)).course == FaultRow::Course::repairs ||
            begins<Crash, Pause>(fault) || is(event(fault).cause, StepKind::elect);
 }
 

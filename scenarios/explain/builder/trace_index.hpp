@@ -3,6 +3,8 @@
 
 #include <map>
 #include <memory>
+#include <ranges>
+#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -56,6 +58,13 @@ class TraceIndex {
     const sim::Record& event(sim::Seq seq) const {
         return seq == 0 ? no_event : trace_.records[seq - 1];
     }
+    // These return all events, or those of one node, after `after` and before `before`.
+    std::span<const sim::Record> between(sim::Seq after, sim::Seq before = ~sim::Seq{0}) const;
+    auto events_of(NodeId node, sim::Seq after, sim::Seq before = ~sim::Seq{0}) const {
+        return between(after, before) | std::views::filter([node](const sim::Record& record) {
+                   return record.node == node;
+               });
+    }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
     sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
     // Returns the nodes that a fault or a request names.
@@ -72,10 +81,10 @@ class TraceIndex {
         const auto* fault = std::get_if<MachineFault>(&sim::row_of(event(seq)).what);
         return fault != nullptr && (std::holds_alternative<Faults>(*fault) || ...);
     }
-    // Returns true if other events show the fault that this one begins. A crash or a pause has its
-    // own event, a repair only ends a fault, and the drops with which `elect` helps its candidate
-    // are part of that step.
-    bool is_shown_by_other_events(sim::Seq fault) const;
+    // Returns true if other events show the fault that this one begins or ends. A crash or a pause
+    // has its own event, a repair only ends a fault, and the drops with which `elect` helps its
+    // candidate are part of that step.
+    bool is_shown_by_other_events(sim::Seq seq) const;
     // Returns true if a server became leader with the event.
     bool is_election(sim::Seq seq) const;
 

@@ -294,9 +294,7 @@ void ExplanationBuilder::add_differing_effects(const Violation& found) {
     if (!trace_.is(found.event, TraceKind::applied)) return;
     const Record& seen = trace_.event(found.event);
     for (const NodeId server : found.involved) {
-        const Seq other = trace_.next(server, 0, [&](const Record& each) {
-            return each.kind == seen.kind && each.a == seen.a && each.term == seen.term;
-        });
+        const Seq other = trace_.next(does(server, TraceKind::applied).of_entry(entry_of(seen)), 0);
         if (server == seen.node || other == 0) continue;
         if (trace_.event(other).label == seen.label) continue;
         for (const Seq each : {other, found.event}) {

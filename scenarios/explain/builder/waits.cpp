@@ -1,6 +1,4 @@
 // Sums up the requests that each server kept sending at the end of a run, and the answers to them.
-#include "scenarios/explain/builder/waits.hpp"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -173,7 +171,7 @@ std::string requests_phrase(MessageKind kind, const std::vector<Reception>& answ
 // Returns the requests that the node sent after the event `since`.
 RequestsByKind requests_of(const TraceIndex& trace, NodeId node, Seq since) {
     Requests requests(trace, node);
-    for (Seq seq = since + 1; seq <= trace.last(); ++seq) requests.follow(trace.event(seq));
+    for (const Record& event : trace.between(since)) requests.follow(event);
     return requests.all();
 }
 

@@ -85,7 +85,7 @@ class TraceQueries {
 
     // These return the first matching event after `after`, or the last one up to `until`; 0 if
     // there is none.
-    Seq first(const EventPattern& pattern, Seq after) const;
+    Seq first(const EventPattern& pattern, Seq after) const { return index_.next(pattern, after); }
     Seq last(const EventPattern& pattern, Seq until) const {
         return index_.previous(pattern, until);
     }

@@ -17,9 +17,7 @@ bool is_outside_change(const TraceQueries& run, const Record& event) {
     if (has_kind(event, TraceKind::recovered)) return index.crash_before(event.seq) != 0;
     if (!of_kind(Kind::fault_on, Kind::fault_off)(event))
         return of_kind(Kind::crash, Kind::pause, Kind::resume, TraceKind::requested)(event);
-    // In both events of a fault, `a` is its number.
-    const Seq begin = run.last(EventPattern{Kind::fault_on}.at_index(event.a), event.seq);
-    return begin != 0 && !index.is_shown_by_other_events(begin);
+    return !index.is_shown_by_other_events(event.seq);
 }
 
 // Returns the last fault up to `until`, and the latest changes in the state of the event's servers,

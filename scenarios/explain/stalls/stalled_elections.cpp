@@ -22,9 +22,7 @@ EventPattern self_votes(NodeId server) {
 // Returns true if nothing between the two events allowed the candidate to give up its election
 // round.
 bool is_undisturbed(const TraceQueries& run, const Record& begin, Seq end) {
-    for (Seq seq = begin.seq + 1; seq < end; ++seq) {
-        const Record& event = run[seq];
-        if (event.node != begin.node) continue;
+    for (const Record& event : run.index().events_of(begin.node, begin.seq, end)) {
         const auto kind = static_cast<MessageKind>(event.label);
         if (has_kind(event, TraceKind::term_changed)) return false;
         if (event.kind == Kind::deliver && is_replication(kind)) return false;

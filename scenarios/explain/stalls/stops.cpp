@@ -151,12 +151,12 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
 // Returns true if a fault made the server lose data, or made its disk fail. Then it is right to
 // stop.
 bool had_bad_disk(const TraceQueries& run, NodeId server) {
-    const EventPattern faults{Kind::fault_on};
-    for (Seq seq = run.first(faults, 0); seq != 0; seq = run.first(faults, seq))
-        if (run.index().begins<Wipe, DiskRestore, DiskRots, DiskLoses, DiskFails, DiskFull>(seq) &&
-            run.index().nodes(seq).contains(server))
-            return true;
-    return false;
+    const TraceIndex& index = run.index();
+    return std::ranges::any_of(run.trace().records, [&](const Record& event) {
+        return index.begins<Wipe, DiskRestore, DiskRots, DiskLoses, DiskFails, DiskFull>(
+                   event.seq) &&
+               index.nodes(event.seq).contains(server);
+    });
 }
 
 }  // namespace

@@ -6,12 +6,6 @@
 
 namespace whitewater::explain::decisions {
 
-Seq TraceQueries::first(const EventPattern& pattern, Seq after) const {
-    for (Seq seq = after + 1; seq <= end(); ++seq)
-        if (pattern.matches(trace(), index_.event(seq))) return seq;
-    return 0;
-}
-
 // Returns the first matching arrival after `after` with which the receiver has heard from a
 // majority, counting itself. Returns 0 if there is none, or if it is uncertain what a majority is:
 // the members changed meanwhile or aren't reported, or the Raft has its own quorum sizes.

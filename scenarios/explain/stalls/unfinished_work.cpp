@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "scenarios/explain/builder/waits.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::explain::decisions {

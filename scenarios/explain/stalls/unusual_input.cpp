@@ -84,11 +84,9 @@ bool is_delayed(const TraceQueries& run, const Record& arrival) {
 
 // Returns true if a message that was sent later on the same link has arrived first.
 bool is_overtaken(const TraceQueries& run, const Record& arrival) {
-    for (Seq seq = arrival.msg; seq < arrival.seq; ++seq) {
-        const Record& other = run[seq];
-        const bool is_on_link = other.node == arrival.node && other.peer == arrival.peer;
-        if (other.kind == Kind::deliver && is_on_link && other.msg > arrival.msg) return true;
-    }
+    for (const Record& other : run.index().events_of(arrival.node, arrival.msg, arrival.seq))
+        if (other.kind == Kind::deliver && other.peer == arrival.peer && other.msg > arrival.msg)
+            return true;
     return false;
 }
 
