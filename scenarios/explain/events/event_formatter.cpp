@@ -30,12 +30,6 @@ std::string number_text(std::uint64_t value) {
     return text;
 }
 
-std::string with_underscores(std::string_view name) {
-    std::string text(name);
-    std::ranges::replace(text, ' ', '_');
-    return text;
-}
-
 }  // namespace
 
 std::string entry_text(std::uint64_t index, std::uint64_t term) {
@@ -67,7 +61,7 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
       traits_(kv::traits_in(trace)),
       phrases_(256, nullptr) {
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
-        phrases_[std::to_underlying(row.kind)] = phrase_for(with_underscores(row.name));
+        phrases_[std::to_underlying(row.kind)] = phrase_for(replace_all(row.name, " ", "_"));
     context_.follow(trace);
 }
 
@@ -76,20 +70,19 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
 // and for an applied entry that had no effect.
 const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
     const EventPhrase* const phrase = phrases_[std::to_underlying(record.kind)];
-    if (phrase != nullptr && traits_.hides_log)
+    if (phrase == nullptr) return nullptr;
+    if (traits_.hides_log)
         if (const auto* variant = phrase_for(fmt::format("hidden {}", phrase->kind)))
             return variant;
-    if (phrase != nullptr && (phrase->kind == "crash" || phrase->kind.starts_with("file_"))) {
+    if (phrase->kind == "crash" || phrase->kind == "apply" || phrase->kind.starts_with("file_")) {
         const std::string_view label = word_in(names_.of(record.kind).label.words, record.label);
         if (const auto* variant = phrase_for(fmt::format("{} {}", phrase->kind, label)))
             return variant;
     }
     // The trace lists the entries that a server keeps beside a new snapshot as appended.
-    if (phrase != nullptr && phrase->kind == "append" && context_.subject_of(record.seq) != nullptr)
+    if (phrase->kind == "append" && context_.subject_of(record.seq) != nullptr)
         return phrase_for("append loaded");
-    if (phrase == nullptr || phrase->kind != "apply") return phrase;
-    const EventPhrase* const skip = phrase_for_skip(value("label", record).text);
-    return skip == nullptr ? phrase : skip;
+    return phrase;
 }
 
 Importance EventFormatter::importance(const Record& record) const {

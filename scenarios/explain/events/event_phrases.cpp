@@ -113,13 +113,6 @@ constexpr std::array phrases = {
     EventPhrase{"violation", Importance::milestone, "VIOLATION {text}", "violation of {text}"},
 };
 
-// Phrases that replace "apply" for an entry without effect. Their `kind` names the reason.
-constexpr std::array skips = {
-    EventPhrase{"duplicate", Importance::standard, "{node} skips {entry} as a retry"},
-    EventPhrase{"outdated", Importance::standard, "{node} skips {entry} as an old retry"},
-    EventPhrase{"expired", Importance::standard, "{node} skips {entry}: its session has expired"},
-};
-
 // Phrases that replace the usual one of a kind: for one label ("crash killed"), or for a Raft whose
 // log is hidden ("hidden commit").
 constexpr std::array label_phrases = {
@@ -130,6 +123,10 @@ constexpr std::array label_phrases = {
     EventPhrase{"hidden members", Importance::milestone, "members: {text}"},
     EventPhrase{"hidden unreported", Importance::minor, "{node} does not report: {label}"},
     EventPhrase{"append loaded", Importance::standard, "{node} has {entry} after the snapshot"},
+    EventPhrase{"apply duplicate", Importance::standard, "{node} skips {entry} as a retry"},
+    EventPhrase{"apply outdated", Importance::standard, "{node} skips {entry} as an old retry"},
+    EventPhrase{"apply expired", Importance::standard,
+                "{node} skips {entry}: its session has expired"},
     EventPhrase{"crash killed", Importance::milestone, "{node} goes down without a power loss"},
     EventPhrase{"crash stopped", Importance::milestone, "{node} has shut down"},
     EventPhrase{"file_call create", Importance::standard, "{node} creates {text}"},
@@ -169,19 +166,13 @@ constexpr std::array word_meanings = {
     WordMeaning{"posix", "only POSIX allows this loss"},
 };
 
-const EventPhrase* phrase_in(std::span<const EventPhrase> table, std::string_view kind) {
-    const auto found = std::ranges::find(table, kind, &EventPhrase::kind);
-    return found == table.end() ? nullptr : &*found;
-}
-
 }  // namespace
 
 const EventPhrase* phrase_for(std::string_view kind) {
-    return kind.contains(' ') ? phrase_in(label_phrases, kind) : phrase_in(phrases, kind);
-}
-
-const EventPhrase* phrase_for_skip(std::string_view reason) {
-    return phrase_in(skips, reason);
+    std::span<const EventPhrase> table = phrases;
+    if (kind.contains(' ')) table = label_phrases;
+    const auto found = std::ranges::find(table, kind, &EventPhrase::kind);
+    return found == table.end() ? nullptr : &*found;
 }
 
 std::string_view meaning_of_word(std::string_view word) {

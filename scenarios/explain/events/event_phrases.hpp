@@ -35,9 +35,6 @@ struct EventPhrase {
 // is none.
 const EventPhrase* phrase_for(std::string_view kind);
 
-// Returns the phrase that replaces "apply" if the entry had no effect for this reason, or null.
-const EventPhrase* phrase_for_skip(std::string_view reason);
-
 // Returns what a word of a trace means, such as "the link is cut" for "cut". Returns the word
 // itself if it needs no explanation.
 std::string_view meaning_of_word(std::string_view word);
