@@ -178,8 +178,7 @@ std::optional<Statement> confirmations_at(TraceIndex& trace, Seq seq) {
 Term term_it_led(TraceIndex& trace, Seq seq) {
     const NodeId server = trace.event(seq).node;
     const ServerView& view = trace.server(server, seq);
-    const Seq won = trace.previous(
-        server, seq, [&](const Record& event) { return trace.is_election(event.seq); });
+    const Seq won = trace.previous(server, seq, wins_election);
     const Term led{trace.event(won).term};
     return view.role == raft::Role::leader && led != view.term ? led : Term{};
 }

@@ -258,15 +258,13 @@ void ExplanationBuilder::add_miscounted_vote(const Record& counted) {
 // both.
 void ExplanationBuilder::add_rival_election(Seq election) {
     const std::uint64_t term = trace_.event(election).term;
-    const auto earlier = std::ranges::find_if(trace_.elections(), [&](Seq seq) {
-        return seq < election && trace_.event(seq).term == term;
-    });
-    if (earlier == trace_.elections().end()) return;
-    add_election(*earlier, essential);
+    const Seq earlier = trace_.next(wins(nobody, Term{term}), 0);
+    if (earlier == election) return;
+    add_election(earlier, essential);
     const NodeSet votes = ballots_of(trace_, election).votes;
     if (votes.is_empty()) return;  // there may have been no second election
-    steps_.add(essential, {rival_elections(trace_, *earlier, election)});
-    const NodeSet both = votes & ballots_of(trace_, *earlier).votes;
+    steps_.add(essential, {rival_elections(trace_, earlier, election)});
+    const NodeSet both = votes & ballots_of(trace_, earlier).votes;
     for (const NodeId voter : both) add_votes_in_term(voter, Term{term});
 }
 

@@ -174,11 +174,10 @@ void ExplanationBuilder::add_stranded_write(Seq proposal, Seq end) {
     add_event(detail, proposal);
     add_active_partition(proposal);
     const Record& proposed = trace_.event(proposal);
-    const std::vector<Seq>& elections = trace_.elections();
-    const auto rival = std::ranges::find_if(elections, [&](Seq seq) {
-        return seq > proposal && trace_.event(seq).term > proposed.term;
-    });
-    if (rival != elections.end() && *rival < end) add_election(*rival, detail);
+    const EventPattern rivals =
+        becomes(nobody, raft::Role::leader).term_at_least(proposed.term + 1);
+    const Seq rival = trace_.next(rivals, proposal);
+    if (rival != 0 && rival < end) add_election(rival, detail);
     add_event(detail, trace_.next(becomes(proposed.node, raft::Role::follower), proposal));
     add_lost_copies(entry_of(proposed), proposal);
 }

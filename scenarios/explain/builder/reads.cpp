@@ -63,8 +63,7 @@ void ExplanationBuilder::add_read(Seq served) {
     if (early && term_it_led(trace_, served) == Term{}) statements.push_back(*early);
     // A leader may answer a read that began before its successor was elected. And a follower's
     // answer rests on its leader's read index, whatever its own term is.
-    const std::vector<Seq>& elections = trace_.elections();
-    const auto rival = std::ranges::find_last_if(elections, [&](Seq seq) {
+    const auto rival = std::ranges::find_last_if(trace_.elections(), [&](Seq seq) {
         const Record& won = trace_.event(seq);
         return seq < trace_.call(record.op)->invoke && won.node != record.node &&
                won.term > state.term.value;

@@ -167,11 +167,6 @@ Statement TraceIndex::happened(Seq seq) const {
     return statement;
 }
 
-bool TraceIndex::is_election(Seq seq) const {
-    return is(seq, TraceKind::role_changed) &&
-           event(seq).label == std::to_underlying(raft::Role::leader);
-}
-
 const Call* TraceIndex::call(OperationId op) const {
     const auto found = call_of_.find(op);
     return found == call_of_.end() ? nullptr : &calls_[found->second];

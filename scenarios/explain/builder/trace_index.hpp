@@ -86,7 +86,7 @@ class TraceIndex {
     // candidate are part of that step.
     bool is_shown_by_other_events(sim::Seq seq) const;
     // Returns true if a server became leader with the event.
-    bool is_election(sim::Seq seq) const;
+    bool is_election(sim::Seq seq) const { return wins_election(event(seq)); }
 
     // Returns all servers that ever started.
     NodeSet servers() const { return servers_; }

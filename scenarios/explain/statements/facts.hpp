@@ -71,6 +71,11 @@ EventPattern does(NodeId server, TraceKind kind);
 EventPattern becomes(NodeId server, raft::Role role);
 EventPattern wins(NodeId server, raft::Term term);
 
+inline bool wins_election(const sim::Record& event) {
+    return has_kind(event, TraceKind::role_changed) &&
+           raft::Role{event.label} == raft::Role::leader;
+}
+
 // An event, with the contents of its message if it sends, delivers, or drops one.
 struct CitedEvent {
     sim::Record record;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "kv/cluster/observers/server_view.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/vocabulary.hpp"
 #include "scenarios/explain/statements/messages.hpp"
@@ -170,16 +171,8 @@ std::string FaultHistory::name_with_line(Seq seq) const {
 
 // Each search walks through the events, because one answer needs only a few searches.
 
-bool takes_role(const Record& event, raft::Role role) {
-    return has_kind(event, TraceKind::role_changed) && raft::Role{event.label} == role;
-}
-
-bool wins_election(const Record& event) {
-    return takes_role(event, raft::Role::leader);
-}
-
 bool stands_for_election(const Record& event) {
-    return takes_role(event, raft::Role::pre_candidate) || takes_role(event, raft::Role::candidate);
+    return has_kind(event, TraceKind::role_changed) && kv::is_campaigning(raft::Role{event.label});
 }
 
 const Record* EventSearch::last_in(EventSpan span, const EventTest& test) const {

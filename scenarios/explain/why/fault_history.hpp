@@ -26,8 +26,6 @@ struct EventSpan {
 
 using EventTest = std::function<bool(const sim::Record&)>;
 
-bool takes_role(const sim::Record& event, raft::Role role);
-bool wins_election(const sim::Record& event);
 // Returns true if a server becomes a candidate or a pre-candidate.
 bool stands_for_election(const sim::Record& event);
 

@@ -123,10 +123,9 @@ std::vector<Reason> Obstacles::reasons() const {
             continue;
         }
         alike_faults.push_back({fault});
-        if (obstacle.messages.empty())
-            reasons.push_back({obstacle.event, sentence_on_machines(obstacle)});
-        else
-            reasons.push_back({obstacle.event, sentence_on_messages(obstacle)});
+        reasons.push_back({obstacle.event, obstacle.messages.empty()
+                                               ? sentence_on_machines(obstacle)
+                                               : sentence_on_messages(obstacle)});
     }
     for (std::size_t i = 0; i < reasons.size(); ++i) {
         const std::size_t count = alike_faults[i].size();

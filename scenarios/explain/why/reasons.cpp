@@ -281,10 +281,10 @@ class ReasonFinder {
         steps_[end.seq] = fmt::format("{} steps down as the leader of term {}", name_of(end.node),
                                       raft::Term{election.term});
         if (const std::uint64_t term = search_.term_after_input(end); term > election.term) {
-            const Record* rival = search_.last_in({1, end.seq - 1}, [&](const Record& event) {
-                return takes_role(event, raft::Role::candidate) && event.term > election.term &&
-                       event.term <= term;
-            });
+            const EventPattern candidacies =
+                becomes(nobody, raft::Role::candidate).term_at_least(election.term + 1);
+            const Record* rival =
+                search_.last_in({1, end.seq - 1}, candidacies.where(&EventPattern::max_term, term));
             if (rival != nullptr) explain_candidacy(*rival);
             return;
         }

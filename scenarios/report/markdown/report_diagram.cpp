@@ -36,11 +36,6 @@ std::string label_of(const std::string& words) {
     return label + rest;
 }
 
-bool is_election(const sim::Record& event) {
-    return has_kind(event, kv::TraceKind::role_changed) &&
-           event.label == std::to_underlying(raft::Role::leader);
-}
-
 class SmallDiagram {
   public:
     explicit SmallDiagram(const sim::Trace& trace)
@@ -51,7 +46,7 @@ class SmallDiagram {
             if (has_kind(event, kv::TraceKind::result) && event.cause != 0 &&
                 kv::ResultWord{event.label} != kv::ResultWord::timeout)
                 answers_.emplace(event.cause, event.seq);
-            if (is_election(event)) last_votes_.insert(event.cause);
+            if (explain::wins_election(event)) last_votes_.insert(event.cause);
         }
     }
 
