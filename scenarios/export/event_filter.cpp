@@ -62,7 +62,6 @@ class RepeatedMessages {
             return record.kind != sim::Kind::send && record.kind != sim::Kind::file_call;
         return std::exchange(texts_[{record.kind, record.node, record.peer}], text) != text;
     }
-    bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
 
   private:
     using Message =
@@ -107,8 +106,7 @@ bool is_at_detail_level(const Record& record, const EventFilter& filter,
     if (importance == explain::Importance::unless_repeated) return false;
     if (importance != explain::Importance::minor) return formatter.is_notable(record);
     // A delivery is minor, so it appears only on request, and only if its send was no repetition.
-    return filter.with_arrivals && record.kind == sim::Kind::deliver &&
-           messages.was_new(record.msg);
+    return filter.with_arrivals && record.kind == sim::Kind::deliver && messages.is_new(record);
 }
 
 // Finds the first calls after an error of a file, which show how the store handles that.
@@ -127,16 +125,6 @@ class CallsAfterErrors {
   private:
     std::map<NodeId, std::int64_t> left_;
 };
-
-// Returns all nodes and clients that take part in an event.
-NodeSet addresses_in(const Trace& trace) {
-    NodeSet addresses;
-    for (const Record& record : trace.records) {
-        addresses.insert(record.node);
-        addresses.insert(record.peer);
-    }
-    return addresses;
-}
 
 // Suggests a similar name or, if there is none, lists all kinds.
 std::string unknown_kind(const std::string& kind, const std::vector<std::string_view>& names) {
@@ -191,8 +179,11 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
     if (filter.why && *filter.why > events)
         errors.push_back(about(file, fmt::format("there is no event {}; the trace has {} events",
                                                  *filter.why, events)));
-    const NodeSet strangers =
-        filter.nodes.is_empty() ? NodeSet{} : filter.nodes - addresses_in(trace);
+    NodeSet strangers = filter.nodes;  // those that take part in no event
+    for (const Record& record : trace.records) {
+        if (strangers.is_empty()) break;
+        strangers = strangers - NodeSet::of(record.node, record.peer);
+    }
     for (const NodeId stranger : strangers)
         errors.push_back(about(file, fmt::format("{} is not part of this run", name_of(stranger))));
     std::vector<std::string_view> names;

@@ -64,12 +64,9 @@ class PerfettoEvents {
     void name(const TrackPoint& point, std::string_view text) {
         const bool is_process = point.track == Track::none;
         const std::string what = is_process ? "process" : "thread";
-        std::string args = R"({"name":)";
-        sim::append_string(args, text);
-        write('M', point, {what + "_name", "", args + "}"});
-        args =
-            fmt::format(R"({{"sort_index":{}}})", is_process ? point.node.value : track_of(point));
-        write('M', point, {what + "_sort_index", "", args});
+        write('M', point, {what + "_name", "", R"({"name":)" + json_string(text) + "}"});
+        const std::uint32_t index = is_process ? point.node.value : track_of(point);
+        write('M', point, {what + "_sort_index", "", fmt::format(R"({{"sort_index":{}}})", index)});
     }
 
     void slice(const TrackPoint& point, Duration length, const PerfettoLabel& label) {

@@ -70,9 +70,7 @@ std::string host_name(NodeId id) {
 
 // Replaces spaces, which the regular expression does not allow in a kind.
 std::string one_word(std::string_view name) {
-    std::string word = name.empty() ? "-" : printable(name);
-    std::ranges::replace(word, ' ', '_');
-    return word;
+    return name.empty() ? "-" : replace_all(printable(name), " ", "_");
 }
 
 // Replaces U+2028 and U+2029 with spaces. JavaScript ends lines there, so ShiViz could take the

@@ -121,7 +121,6 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
         watch_raft();
         watch_process();
         watch_files();
-        watch_own_state();
     }
 
     void note_start(const ww_start& from) override {
@@ -154,6 +153,11 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
         watcher_behind(harness).tell(CallPart::Kind::change, std::move(text), topic);
     }
 
+    // The callback for an action whose only argument is a struct, which `words` describes.
+    template <auto words, Topic topic = Topic::other, class Action>
+    static void tell_in_words(ww_harness* harness, const Action* given) {
+        tell_change(harness, words(complete(*given)), topic);
+    }
     void tell(CallPart::Kind kind, std::string text, Topic topic = {},
               std::string words = {}) const {
         tap_.listener_({kind, server_, 0, {}, std::move(text), std::move(words), topic});
@@ -172,7 +176,6 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
     void watch_raft();
     void watch_process();
     void watch_files();
-    void watch_own_state();
 
     GuestTap& tap_;
     NodeId server_;
@@ -184,9 +187,7 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
 // Sets the callbacks through which a guest saves, sends, applies, and reports its status, so that
 // each such action becomes a line in the list of calls.
 void GuestTap::Watcher::watch_raft() {
-    save = [](ww_harness* harness, const ww_save* given) {
-        tell_change(harness, save_words(complete(*given)));
-    };
+    save = tell_in_words<save_words>;
     send = [](ww_harness* harness, const ww_message* given) {
         watcher_behind(harness).note_message(complete(*given));
     };
@@ -217,6 +218,9 @@ void GuestTap::Watcher::watch_raft() {
         std::uint32_t& failed = watcher_behind(harness).failed_calls;
         return (std::exchange(failed, failed & ~call) & call) != 0 ? 1 : 0;
     };
+    // These two are the actions of a guest's own state machine.
+    answer = tell_in_words<own_answer_words>;
+    observe = tell_in_words<observation_words>;
     report = leave_unlisted;  // note_status() follows
     report_status = [](ww_harness* harness, const ww_status* given) {
         watcher_behind(harness).note_status(complete(*given));
@@ -229,9 +233,7 @@ void GuestTap::Watcher::watch_process() {
     fail = [](ww_harness* harness, const char* reason) {
         tell_change(harness, fmt::format("fail: {}", or_empty(reason)));
     };
-    crashed = [](ww_harness* harness, const ww_crash* crash) {
-        tell_change(harness, crash_words(complete(*crash)), Topic::crash);
-    };
+    crashed = tell_in_words<crash_words, Topic::crash>;
     log = [](ww_harness* harness, const char* line) {
         watcher_behind(harness).tell(CallPart::Kind::remark, or_empty(line));
     };
@@ -273,15 +275,6 @@ void GuestTap::Watcher::watch_files() {
         tell_change(harness, fmt::format("halt: {}", or_empty(reason)));
     };
     loaded = leave_unlisted;  // a store reads each entry many times
-}
-
-void GuestTap::Watcher::watch_own_state() {
-    answer = [](ww_harness* harness, const ww_answer* given) {
-        tell_change(harness, own_answer_words(complete(*given)));
-    };
-    observe = [](ww_harness* harness, const ww_observation* given) {
-        tell_change(harness, observation_words(complete(*given)));
-    };
 }
 
 std::unique_ptr<raft::guest::CallWatcher> GuestTap::watch_server() {

@@ -32,10 +32,6 @@ std::string fault_list(const std::map<FaultKind, std::uint64_t>& counts) {
     return text;
 }
 
-std::string plural(std::uint64_t count, const char* one, const char* many) {
-    return fmt::format("{} {}", count, count == 1 ? one : many);
-}
-
 // Quotes the line of the scenario that failed. Returns "" if the finding isn't about a line.
 std::string failed_line(const Scenario& scenario, const Finding& finding) {
     if (finding.where.line == 0) return {};
@@ -155,12 +151,11 @@ std::string headline(const Scenario& scenario, const RunResult& result) {
     const bool is_void = find_exemption(result.exemptions, ExemptionKind::lost_disks) != nullptr;
     const std::string caveat =
         is_void ? fmt::format(" ({} void)", void_checks) : unchecked_recovery(scenario);
-    return fmt::format("{}{}  {}  seed {}{}  {} simulated, {}, {} committed, {}",
-                       name_of(result.verdict), caveat, printable(scenario.source.file),
-                       result.seed, raft_of(result), to_text(figures.ended),
-                       plural(figures.elections, "election", "elections"),
-                       plural(figures.committed, "entry", "entries"),
-                       plural(figures.operations, "operation", "operations"));
+    return fmt::format(
+        "{}{}  {}  seed {}{}  {} simulated, {}, {} {} committed, {}", name_of(result.verdict),
+        caveat, printable(scenario.source.file), result.seed, raft_of(result),
+        to_text(figures.ended), counted(figures.elections, "election"), figures.committed,
+        figures.committed == 1 ? "entry" : "entries", counted(figures.operations, "operation"));
 }
 
 std::string details(const RunResult& result, Wording wording) {

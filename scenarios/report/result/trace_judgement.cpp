@@ -69,19 +69,13 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
     }
 }
 
-std::optional<Finding> finding_of_header(const sim::Trace& trace) {
-    const std::vector<Finding> findings = scenarios::findings_of(trace);
-    if (findings.empty()) return std::nullopt;
-    return findings.front();
-}
-
 std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Trace& trace) {
-    const std::optional<Finding> recorded = finding_of_header(trace);
+    const std::vector<Finding> recorded = findings_of(trace);
     std::vector<Finding> findings = judgement.result.findings;
     // No checker can find a panic or a stall, but that is what the explanation describes, even if
     // an invariant was violated before.
-    if (recorded && (findings.empty() || !recorded->kind.check))
-        findings.insert(findings.begin(), *recorded);
+    if (!recorded.empty() && (findings.empty() || !recorded.front().kind.check))
+        findings.insert(findings.begin(), recorded.front());
     return findings;
 }
 

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,10 +26,6 @@ struct Judgement {
 // trace contradicts itself. `file` is its name.
 Result<Judgement> judge(const sim::Trace& trace, const std::string& file,
                         ExplainMode explain = ExplainMode::findings_only);
-
-// Returns the verdict in the trace's header as a finding, or nullopt if there is none or the run
-// passed. judge() cannot find such failures if they concern what the scenario expected.
-std::optional<scenarios::Finding> finding_of_header(const sim::Trace& trace);
 
 // Returns the findings of the judgement, after that of the trace's header if no checker can find
 // it.

@@ -66,8 +66,9 @@ TEST(FindingOfHeader, FollowsFromTheVerdictOfAnOldTrace) {
     sim::Trace trace = trace_of(4);
     trace.verdict = "expectation: expect: leaders = 2, but there is 1: n3";
     sim::upgrade(trace);
-    const auto finding = scenarios::finding_of_header(trace);
-    ASSERT_TRUE(finding.has_value());
+    const auto findings = scenarios::findings_to_show({}, trace);
+    ASSERT_EQ(findings.size(), 1U);
+    const auto finding = findings.begin();
     EXPECT_EQ(finding->verdict, scenarios::Verdict::expectation);
     EXPECT_EQ(finding->name(), "expect");
     EXPECT_EQ(finding->sentence, "leaders = 2, but there is 1: n3");
@@ -81,7 +82,7 @@ TEST(FindingOfHeader, IsEmptyIfTheRunPassedOrTheVerdictIsUnknown) {
         trace.verdict = verdict;
         trace.findings.clear();
         sim::upgrade(trace);
-        EXPECT_FALSE(scenarios::finding_of_header(trace).has_value()) << verdict;
+        EXPECT_TRUE(scenarios::findings_to_show({}, trace).empty()) << verdict;
     }
 }
 
