@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "kv/linearizability/explain/observed.hpp"
 #include "kv/linearizability/explain/sentence.hpp"
@@ -83,16 +82,12 @@ Violation explain(const History& history, const BadKey& bad, const SearchBudget&
     const auto id = [&](std::uint32_t index) { return history.operations()[index].id; };
     Violation violation;
     violation.key = bad.operations.key;
-    ViolationSentence sentence = sentence_about(history, bad.operations, reduced);
-    violation.sentence = std::move(sentence.text);
-    violation.headline = std::move(sentence.headline);
-    violation.is_stale_read = sentence.is_stale_read;
-    violation.origins = std::move(sentence.origins);
+    const auto contradicted_by = put_into_words(history, bad.operations, reduced, violation);
     violation.is_core_minimal = reduced.is_minimal;
     violation.visits = reduced.visits;
     const TurningPoint& turn = reduced.turn;
-    if (sentence.contradicted_by && reduced.core.size() > max_core_in_full)
-        list_only(turn.culprit, *sentence.contradicted_by, reduced);
+    if (contradicted_by && reduced.core.size() > max_core_in_full)
+        list_only(turn.culprit, *contradicted_by, reduced);
     violation.core.push_back(id(turn.culprit));
     for (const std::uint32_t index : reduced.core)
         if (index != turn.culprit) violation.core.push_back(id(index));

@@ -204,9 +204,8 @@ class Reappearances {
     // Names the moment at which the operation took effect. That was before its answer, and a write
     // may have come between the two.
     std::string moment_text(const Operation& absent) const {
-        const bool is_write = took_effect(absent) && absent.request.kind != Kind::get;
         const std::string effect =
-            is_write ? "took effect" : "saw " + describe(value_shown(absent));
+            took_effect(absent) ? "took effect" : "saw " + describe(value_shown(absent));
         return fmt::format("{} {} (answered at {})", describe(absent), effect,
                            history_.when(absent.return_time));
     }

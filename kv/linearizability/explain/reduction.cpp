@@ -21,10 +21,6 @@ bool contains(const Indices& indices, std::uint32_t index) {
     return std::ranges::binary_search(indices, index);
 }
 
-bool is_called_earlier(const OperationRef& a, const OperationRef& b) {
-    return a.operation < b.operation;
-}
-
 class Reduction {
   public:
     Reduction(TurningPoint turn, std::string_view key, BudgetedChecker& checker)
@@ -42,8 +38,10 @@ class Reduction {
         forget_superseded();
         for (const OperationRef& ref : kept_)
             if (is_recorded_answer(ref)) reduced_.core.push_back(ref.operation);
-        for (const OperationRef& ref : superseded_) reduced_.superseded.push_back(ref.operation);
-        if (superseded_.size() <= max_superseded_in_core) move_superseded_to_core();
+        const bool are_few = superseded_.size() <= max_superseded_in_core;
+        for (const OperationRef& ref : superseded_)
+            (are_few ? reduced_.core : reduced_.superseded).push_back(ref.operation);
+        std::ranges::sort(reduced_.core);
         reduced_.visits = checker_.visits();
         return std::move(reduced_);
     }
@@ -52,13 +50,6 @@ class Reduction {
     const Operation& operation(std::uint32_t index) const { return checker_.operation(index); }
     bool is_recorded_answer(const OperationRef& ref) const {
         return is_recorded(ref, operation(ref.operation));
-    }
-
-    void move_superseded_to_core() {
-        Indices& core = reduced_.core;
-        core.append_range(reduced_.superseded);
-        std::ranges::sort(core);
-        reduced_.superseded.clear();
     }
 
     // Forgets everything but the operations that are known to contradict each other.
@@ -188,7 +179,7 @@ class Reduction {
         if (checker_.is_spent()) return give_up(from, to);
         const bool touches_superseded = std::any_of(from, to, [&](std::uint32_t index) {
             return index == superseded_by_ ||
-                   std::ranges::binary_search(superseded_, OperationRef{index}, is_called_earlier);
+                   std::ranges::binary_search(superseded_, index, {}, &OperationRef::operation);
         });
         std::vector<OperationRef> refs = touches_superseded ? all_refs() : kept_;
         for (OperationRef& ref : refs)
@@ -212,7 +203,8 @@ class Reduction {
 
     std::vector<OperationRef> all_refs() const {
         std::vector<OperationRef> all(kept_.size() + superseded_.size());
-        std::ranges::merge(kept_, superseded_, all.begin(), is_called_earlier);
+        std::ranges::merge(kept_, superseded_, all.begin(), {}, &OperationRef::operation,
+                           &OperationRef::operation);
         return all;
     }
 
@@ -225,7 +217,7 @@ class Reduction {
         if (split.by == no_item) return;
         superseded_by_ = split.by;
         superseded_.append_range(split.superseded);
-        std::ranges::sort(superseded_, is_called_earlier);
+        std::ranges::sort(superseded_, {}, &OperationRef::operation);
     }
 
     // Records that the budget ran out. The core may then not be minimal, but only if the question

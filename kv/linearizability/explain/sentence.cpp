@@ -37,15 +37,17 @@ class SentenceBuilder {
         }
     }
 
-    ViolationSentence sentence() {
-        std::string text = best_sentence();
-        if (headline_.empty()) headline_ = text;
+    std::optional<std::uint32_t> write_to(Violation& violation) {
+        violation.sentence = best_sentence();
+        violation.headline = headline_.empty() ? violation.sentence : headline_;
+        violation.origins = origins_;
+        violation.is_stale_read = is_stale_read_;
         if (!reduced_.is_minimal)
-            text += fmt::format(
+            violation.sentence += fmt::format(
                 " (these {} answers contradict each other; a smaller set may do so, too, but the "
                 "budget for the explanation ran out before it was found)",
                 reduced_.core.size() + reduced_.superseded.size());
-        return {std::move(text), contradicted_by_, origins_, is_stale_read_, headline_};
+        return contradicted_by_;
     }
 
   private:
@@ -78,8 +80,7 @@ class SentenceBuilder {
 
     // Returns true if the last part of the culprit's value may have been appended.
     bool is_appended_to() const {
-        const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::ranges::any_of(refs, [&](const OperationRef& ref) {
+        return std::ranges::any_of(reduced_.turn.until_culprit.refs, [&](const OperationRef& ref) {
             const Operation& other = operation(ref.operation);
             return other.request.kind == Kind::append && could_leave(other, value_);
         });
@@ -195,7 +196,7 @@ class SentenceBuilder {
     // value until the cas returned.
     std::string failed_on_what_it_expected() const {
         const Value expected = culprit_.request.expected_value();
-        if (history_.initial() == expected && is_kept_from_the_beginning(expected))
+        if (history_.initial() == expected && is_kept_from(nullptr, expected))
             return fmt::format(
                 "{}, but {} held {} at first, and nothing could have changed that by then", answer_,
                 key(), describe(expected));
@@ -205,7 +206,7 @@ class SentenceBuilder {
             const bool leaves_it = took_effect(other) && other.request.kind != Kind::append &&
                                    could_leave(other, expected);
             const bool found_it = shows_value(other) && value_left_by(other) == expected;
-            if ((leaves_it || found_it) && is_kept_from(other, expected))
+            if ((leaves_it || found_it) && is_kept_from(&other, expected))
                 return fmt::format(
                     "{}, but {} held {} until then: {}, {}, and nothing could have changed it "
                     "after that",
@@ -216,26 +217,17 @@ class SentenceBuilder {
     }
 
     static bool may_change(const Operation& operation, const Value& value) {
-        const Kind kind = operation.request.kind;
-        return may_have_taken_effect(operation) && kind != Kind::get &&
-               (kind == Kind::append || !could_leave(operation, value));
+        return may_have_taken_effect(operation) &&
+               (operation.request.kind == Kind::append || !could_leave(operation, value));
     }
 
     // Returns true if nothing can have changed the value from the call of `mark` until the culprit
-    // returned.
-    bool is_kept_from(const Operation& mark, const Value& value) const {
-        const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::ranges::all_of(refs, [&](const OperationRef& ref) {
+    // returned. Without a mark, that is from the beginning.
+    bool is_kept_from(const Operation* mark, const Value& value) const {
+        return std::ranges::all_of(reduced_.turn.until_culprit.refs, [&](const OperationRef& ref) {
             const Operation& other = operation(ref.operation);
-            return &other == &mark || !may_change(other, value) ||
-                   other.return_position < mark.call_position;
-        });
-    }
-
-    bool is_kept_from_the_beginning(const Value& value) const {
-        const std::vector<OperationRef>& refs = reduced_.turn.until_culprit.refs;
-        return std::ranges::none_of(refs, [&](const OperationRef& ref) {
-            return may_change(operation(ref.operation), value);
+            return &other == mark || !may_change(other, value) ||
+                   (mark != nullptr && other.return_position < mark->call_position);
         });
     }
 
@@ -267,10 +259,8 @@ class SentenceBuilder {
 
     // Returns when the last superseded write was acknowledged.
     Time superseded_time() const {
-        const Operation* last = &operation(reduced_.superseded.front());
-        for (const std::uint32_t index : reduced_.superseded)
-            if (operation(index).return_position > last->return_position) last = &operation(index);
-        return last->return_time;
+        const auto position = [&](std::uint32_t index) { return operation(index).return_position; };
+        return operation(std::ranges::max(reduced_.superseded, {}, position)).return_time;
     }
 
     const History& history_;
@@ -289,9 +279,9 @@ class SentenceBuilder {
 
 }  // namespace
 
-ViolationSentence sentence_about(const History& history, const KeyOperations& all,
-                                 const Reduced& reduced) {
-    return SentenceBuilder(history, all, reduced).sentence();
+std::optional<std::uint32_t> put_into_words(const History& history, const KeyOperations& all,
+                                            const Reduced& reduced, Violation& violation) {
+    return SentenceBuilder(history, all, reduced).write_to(violation);
 }
 
 // Words for answers.

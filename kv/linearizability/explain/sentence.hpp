@@ -12,22 +12,14 @@
 
 namespace whitewater::linearizability {
 
-struct ViolationSentence {
-    std::string text;  // without a final period
-
-    // The operation that contradicts the culprit, if the sentence is about these two. The rest of
-    // the core then only shows that nothing else can have brought the culprit's value back.
-    std::optional<std::uint32_t> contradicted_by;
-
-    std::vector<OperationId> origins{};  // see Violation::origins
-    bool is_stale_read = false;
-    std::string headline{};  // see Violation::headline
-};
-
-// Describes the culprit, what contradicts it, and when. Claims only what was checked, and says so
-// if the core may not be minimal.
-ViolationSentence sentence_about(const History& history, const KeyOperations& all,
-                                 const Reduced& reduced);
+// Describes the culprit, what contradicts it, and when: sets the violation's sentence, headline,
+// origins, and `is_stale_read`. Claims only what was checked, and says so if the core may not be
+// minimal.
+//
+// Returns the operation that contradicts the culprit, if the sentence is about these two. The rest
+// of the core then only shows that nothing else can have brought the culprit's value back.
+std::optional<std::uint32_t> put_into_words(const History& history, const KeyOperations& all,
+                                            const Reduced& reduced, Violation& violation);
 
 // Returns what happened and when: `c2's get of x returned "3" at 1.204s`.
 std::string answer_text(const History& history, const Operation& operation);

@@ -1,7 +1,6 @@
 // Explains in words what is wrong with a history of a lock, a queue, a stack, or registers.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <string>
@@ -67,11 +66,6 @@ inline bool is_over_before(const Logged& a, const Logged& b) {
     return answered_at(a) < b.called;
 }
 
-// Returns the part of the core that is examined for a cause.
-inline Core head_of(const Core& core) {
-    return {core.begin(),
-            core.begin() + static_cast<std::ptrdiff_t>(std::min(core.size(), max_core_examined))};
-}
 // The object that a core is about: all operations on it that may have happened, and those in the
 // examined part of the core.
 struct Object {

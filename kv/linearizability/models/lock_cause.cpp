@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kv/linearizability/models/causes.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -55,8 +56,6 @@ class LockCause {
     static bool is_possible(const Logged& logged, const Stretch& stretch) {
         return logged.called < stretch.to && answered_at(logged) > stretch.from;
     }
-    // Returns the operations that certainly happened within the stretch. possible() returns those
-    // that may have.
     // Returns the operations called `f` for which is_certain() or is_possible() holds.
     std::vector<const Logged*> those(std::string_view f, bool (*is)(const Logged&, const Stretch&),
                                      const Stretch& stretch) const {
@@ -87,9 +86,8 @@ class LockCause {
             return cause_about(
                 log_,
                 fmt::format("{}, but nobody held the lock: {} releases had succeeded by then, and "
-                            "only {} acquire{} had been called",
-                            answer_text(release), releases.size(), acquires,
-                            acquires == 1 ? "" : "s"),
+                            "only {} had been called",
+                            answer_text(release), releases.size(), counted(acquires, "acquire")),
                 std::move(last_two));
         }
         return {};
@@ -130,14 +128,13 @@ class LockCause {
     Cause too_few_between(std::string_view kind, const Stretch& stretch) const {
         const bool acquired = kind == "acquire";
         std::vector<const Logged*> all = those(kind, is_certain, stretch);
-        const std::vector<const Logged*> between =
-            those(acquired ? "release" : "acquire", is_possible, stretch);
+        const char* const other_kind = acquired ? "release" : "acquire";
+        const std::vector<const Logged*> between = those(other_kind, is_possible, stretch);
         if (all.size() <= between.size() + 1) return {};
         const std::string sentence = fmt::format(
-            "the lock was {} twice in a row: {}, {} {}s succeeded, but only {} {}{} {} in progress",
-            acquired ? "acquired" : "released", stretch.text(), all.size(), kind, between.size(),
-            acquired ? "release" : "acquire", between.size() == 1 ? "" : "s",
-            between.size() == 1 ? "was" : "were");
+            "the lock was {} twice in a row: {}, {} {}s succeeded, but only {} {} in progress",
+            acquired ? "acquired" : "released", stretch.text(), all.size(), kind,
+            counted(between.size(), other_kind), between.size() == 1 ? "was" : "were");
         all.append_range(between);
         return cause_about(log_, sentence, std::move(all));
     }

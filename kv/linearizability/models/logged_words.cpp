@@ -3,24 +3,24 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <ranges>
 
 #include "sim/base/text.hpp"
+#include "sim/base/words.hpp"
 
 namespace whitewater::linearizability {
 
 std::string short_text(const Datum& datum) {
     constexpr std::size_t max_length = 60;
-    const std::string text = to_text(datum);
-    if (text.size() <= max_length) return printable(text);
-    return printable(utf8_prefix(text, max_length)) + "...";
+    return printable(cut_to(to_text(datum), max_length));
 }
 
 Object::Object(const Log& log, const Core& about) {
     const std::string_view key = log.operations[about.front()].key;
     for (const Logged& logged : log.operations)
         if (may_have_happened(logged) && logged.key == key) all.push_back(&logged);
-    for (const std::size_t index : head_of(about))
+    for (const std::size_t index : std::views::take(about, max_core_examined))
         if (log.operations[index].key == key) core.push_back(&log.operations[index]);
 }
 

@@ -63,7 +63,25 @@ namespace whitewater::linearizability {
 template <class Model>
 std::optional<std::size_t> verify_model_order(
     const std::vector<ModelOperation<Model>>& operations, const std::vector<std::size_t>& order,
-    const typename Model::State& initial = Model::initial());
+    const typename Model::State& initial = Model::initial()) {
+    std::map<std::string, typename Model::State> states;
+    std::vector<bool> placed(operations.size());
+    Position latest_call = 0;
+    for (std::size_t at = 0; at < order.size(); ++at) {
+        if (order[at] >= operations.size() || placed[order[at]]) return at;
+        const ModelOperation<Model>& next = operations[order[at]];
+        placed[order[at]] = true;
+        latest_call = std::max(latest_call, next.called);
+        if (next.returned < latest_call) return at;
+        std::string key;
+        if constexpr (requires { Model::key(next.call); }) key = Model::key(next.call);
+        auto& state = states.try_emplace(key, initial).first->second;
+        if (!Model::step(state, next.call, next.answer ? &*next.answer : nullptr)) return at;
+    }
+    for (std::size_t i = 0; i < operations.size(); ++i)
+        if (!placed[i] && operations[i].answer) return order.size();
+    return std::nullopt;
+}
 
 namespace model_checking {
 
@@ -121,35 +139,11 @@ ModelVerdict check_model(const std::vector<ModelOperation<Model>>& operations,
         }
     }
     if (all.judgement != Judgement::ok) return all;
-    std::ranges::stable_sort(moments,
-                             [](const auto& a, const auto& b) { return a.first < b.first; });
+    std::ranges::stable_sort(moments, {}, &std::pair<Position, std::size_t>::first);
     for (const auto& [moment, i] : moments) all.order.push_back(i);
     if (verify_model_order<Model>(operations, all.order, initial))
         check_failed("the order that was found is wrong");
     return all;
-}
-
-template <class Model>
-std::optional<std::size_t> verify_model_order(const std::vector<ModelOperation<Model>>& operations,
-                                              const std::vector<std::size_t>& order,
-                                              const typename Model::State& initial) {
-    std::map<std::string, typename Model::State> states;
-    std::vector<bool> placed(operations.size());
-    Position latest_call = 0;
-    for (std::size_t at = 0; at < order.size(); ++at) {
-        if (order[at] >= operations.size() || placed[order[at]]) return at;
-        const ModelOperation<Model>& next = operations[order[at]];
-        placed[order[at]] = true;
-        latest_call = std::max(latest_call, next.called);
-        if (next.returned < latest_call) return at;
-        std::string key;
-        if constexpr (requires { Model::key(next.call); }) key = Model::key(next.call);
-        auto& state = states.try_emplace(key, initial).first->second;
-        if (!Model::step(state, next.call, next.answer ? &*next.answer : nullptr)) return at;
-    }
-    for (std::size_t i = 0; i < operations.size(); ++i)
-        if (!placed[i] && operations[i].answer) return order.size();
-    return std::nullopt;
 }
 
 }  // namespace whitewater::linearizability

@@ -278,12 +278,6 @@ class ModelSearch {
     std::vector<std::uint32_t> moves_;  // the moves of all frames, one frame after the other
 };
 
-}  // namespace model_checking
-
-}  // namespace whitewater::linearizability
-
-namespace whitewater::linearizability::model_checking {
-
 // Shrinks the core by forgetting answers. An operation whose answer is forgotten may still have
 // taken effect, or not. If the history then has a linearization, the answer was needed for the
 // contradiction. (Removing whole operations would prove nothing, because other operations may
@@ -370,4 +364,5 @@ class CoreSearch {
     bool is_minimal_ = true;
 };
 
-}  // namespace whitewater::linearizability::model_checking
+}  // namespace model_checking
+}  // namespace whitewater::linearizability

@@ -68,14 +68,6 @@ std::vector<std::uint64_t> container_ranks(const std::vector<const Logged*>& cal
     return ranks;
 }
 
-// Returns the values that a queue or a stack holds at first, or nullopt if `given` is no list.
-inline std::optional<std::vector<std::string>> values_in(const Datum& given) {
-    if (given.kind != Datum::Kind::list) return std::nullopt;
-    std::vector<std::string> values;
-    for (const Datum& item : given.items) values.push_back(to_text(item));
-    return values;
-}
-
 // The state of a queue or a stack, and how a file gives its initial value.
 struct ValueSequence {
     using State = std::vector<std::string>;
@@ -84,7 +76,13 @@ struct ValueSequence {
 
     static State initial() { return {}; }
     static constexpr std::string_view initial_form = "a list such as [1 2 3]";
-    static std::optional<State> initial(const Datum& given) { return values_in(given); }
+    // Returns the values that it holds at first, or nullopt if `given` is no list.
+    static std::optional<State> initial(const Datum& given) {
+        if (given.kind != Datum::Kind::list) return std::nullopt;
+        State values;
+        for (const Datum& item : given.items) values.push_back(to_text(item));
+        return values;
+    }
     static std::string key(const Call& call) { return std::string(call.key); }
 };
 

@@ -58,15 +58,9 @@ class ContainerCause {
             times += puts_in(*each, value) && each->called < before;
         return times;
     }
-    // Returns true if `out` returned a value. nil means that there was none, unless a nil was put
-    // in.
-    bool found_something(const Logged& out) const {
-        return !out.result.is_nil() || times_put_in("nil", never_returned) > 0;
-    }
 
     Cause never_put_in(const Logged& out) const {
-        if (!found_something(out) || times_put_in(to_text(out.result), out.ended) > 0) return {};
-        if (out.result.is_nil()) return {};
+        if (out.result.is_nil() || times_put_in(to_text(out.result), out.ended) > 0) return {};
         const auto puts_it_in = [&](const Logged& other) {
             return other.key == out.key && puts_in(other, to_text(out.result));
         };
@@ -80,7 +74,7 @@ class ContainerCause {
     }
 
     Cause taken_out_too_often(const Logged& out) const {
-        if (!found_something(out) || out.result.is_nil()) return {};
+        if (out.result.is_nil()) return {};
         const std::string value = to_text(out.result);
         const Logged* earlier = nullptr;
         std::size_t times = 1;
@@ -149,7 +143,8 @@ class ContainerCause {
     }
 
     Cause found_nothing(const Logged& out) const {
-        if (found_something(out)) return {};
+        // nil means that there was no value, unless a nil was put in.
+        if (!out.result.is_nil() || times_put_in("nil", never_returned) > 0) return {};
         for (const Logged* in : object_.core) {
             if (in->f != words_.in || !is_over_before(*in, out)) continue;
             if (must_stop(should_stop_)) return {};
@@ -167,7 +162,7 @@ class ContainerCause {
 
     // Finds a value that was certainly still there and had to come out before the value of `out`.
     Cause out_of_turn(const Logged& out) const {
-        if (!found_something(out) || out.result.is_nil()) return {};
+        if (out.result.is_nil()) return {};
         const Logged* own = nullptr;
         for (const Logged* each : object_.all)
             if (puts_in(*each, to_text(out.result))) own = each;

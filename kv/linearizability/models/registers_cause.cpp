@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/transactions.hpp"
@@ -52,7 +53,7 @@ class RegistersCause {
             if (may_have_happened(logged)) all_.push_back(transaction_of(logged));
         for (const Transaction& each : all_)
             for (const Datum& part : each.logged->argument.items) has_appends_ |= is_append(part);
-        for (const std::size_t index : head_of(core))
+        for (const std::size_t index : std::views::take(core, max_core_examined))
             core_.push_back(transaction_of(log.operations[index]));
         for (const Transaction& each : all_)
             for (const auto& written : each.left) writers_[written].push_back(&each);
