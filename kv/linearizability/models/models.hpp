@@ -198,10 +198,9 @@ Result<std::vector<ModelOperation<Model>>> operations_for(const Log& log) {
     for (const Logged& logged : log.operations) {
         const std::string known = ' ' + std::string(Model::operations) + ' ';
         if (!known.contains(' ' + std::string(logged.f) + ' '))
-            return Diagnostic{{log.file, logged.call_line, 0, 1},
-                              "the model has no operation '" + std::string(logged.f) +
-                                  "'; it has " + std::string(Model::operations),
-                              ""};
+            return log.error_in(logged.call_line, 0,
+                                fmt::format("the model has no operation '{}'; it has {}", logged.f,
+                                            Model::operations));
         if constexpr (requires { Model::problem(log, logged); })
             if (auto problem = Model::problem(log, logged)) return *problem;
         if (logged.ending == Ending::fail) continue;
@@ -225,10 +224,9 @@ template <class Model>
 Result<typename Model::State> initial_state(const Log& log) {
     if (!log.initial || log.initial->is_nil()) return Model::initial();
     if (const auto state = Model::initial(*log.initial)) return *state;
-    return Diagnostic{{log.file, log.initial->line, log.initial->column, 1},
-                      "with this model, the initial value should be " +
-                          std::string(Model::initial_form) + ", not " + to_text(*log.initial),
-                      ""};
+    return log.error_in(log.initial->line, log.initial->column,
+                        fmt::format("with this model, the initial value should be {}, not {}",
+                                    Model::initial_form, to_text(*log.initial)));
 }
 
 }  // namespace whitewater::linearizability

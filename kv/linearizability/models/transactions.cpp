@@ -17,8 +17,7 @@ bool is_read(const Datum& part) {
 // line.
 Diagnostic mistake_in_txn(const Log& log, const Datum& at, int line, std::string message) {
     const bool is_there = at.line > 0;
-    return {
-        {log.file, is_there ? at.line : line, is_there ? at.column : 0, 1}, std::move(message), ""};
+    return log.error_in(is_there ? at.line : line, is_there ? at.column : 0, std::move(message));
 }
 
 std::optional<Diagnostic> malformed_call(const Log& log, const Logged& logged) {

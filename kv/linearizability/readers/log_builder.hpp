@@ -149,13 +149,11 @@ class LogBuilder {
     Result<void> finish();
 
     Diagnostic wrong(int line, std::string message) const {
-        return {{log_.file, line, 0, 1}, std::move(message), ""};
+        return log_.error_in(line, 0, std::move(message));
     }
-    Diagnostic wrong(const Datum& at, std::string message) const {
-        return {{log_.file, at.line, at.column, 1}, std::move(message), ""};
-    }
-    Diagnostic wrong(const LoggedEvent& at, std::string message) const {
-        return {{log_.file, at.line, at.column, 1}, std::move(message), ""};
+    // `part` is a Datum or a LoggedEvent.
+    Diagnostic wrong(const auto& part, std::string message) const {
+        return log_.error_in(part.line, part.column, std::move(message));
     }
 
   private:

@@ -151,12 +151,12 @@ class EtcdReport {
         file_ = store_.keep(text.file);
         builder_.log().file = text.file;
         constexpr std::size_t usual_count = 1'000;
-        auto scratch = std::make_unique<DataStore>();
-        DataParser parser(text.text, Syntax::json, *scratch);
+        DataStore scratch;
+        DataParser parser(text.text, Syntax::json, scratch);
         std::size_t count = 0;
         for (Datum object; parser.next_event(object);) {
             if (auto done = take(object); !done) return done;
-            if (++count % usual_count == 0) *scratch = DataStore();
+            if (++count % usual_count == 0) scratch = DataStore();
         }
         return error_unless_cut_off(parser, builder_);
     }
@@ -315,11 +315,7 @@ class EtcdReport {
     }
 
     static Datum datum_of(OptionalText text) {
-        Datum datum;
-        if (!text) return datum;
-        datum.kind = Datum::Kind::text;
-        datum.text = *text;
-        return datum;
+        return text ? Datum{Datum::Kind::text, 0, 0, 0, *text, {}} : Datum();
     }
 
     // Returns the value that the key must have held for the request to succeed, if that is known.
@@ -343,10 +339,8 @@ class EtcdReport {
                 singles_.push_back({"remove", part.key});
             } else if (const auto held = expected(request, part.key)) {
                 const Datum pair[] = {datum_of(*held), datum_of(part.value)};
-                Datum argument;
-                argument.kind = Datum::Kind::list;
-                argument.items = store_.keep(Datum::Items(pair, 2));
-                singles_.push_back({"cas", part.key, argument});
+                const Datum::Items items = store_.keep(Datum::Items(pair, 2));
+                singles_.push_back({"cas", part.key, {Datum::Kind::list, 0, 0, 0, {}, items}});
             } else {
                 singles_.push_back({"put", part.key, datum_of(part.value)});
             }
@@ -375,9 +369,8 @@ class EtcdReport {
             if (!is_within) break;
             const auto value = found.find(*key);
             if (value == found.end() && (!part.is_whole || without_value.contains(*key))) continue;
-            const Datum result =
-                datum_of(value == found.end() ? OptionalText() : OptionalText(value->second));
-            singles_.push_back({"get", *key, nothing, result});
+            singles_.push_back(
+                {"get", *key, nothing, value == found.end() ? nothing : datum_of(value->second)});
         }
     }
 

@@ -195,14 +195,8 @@ Result<Log> read_logs(std::vector<NamedText> files, std::optional<Format> format
 
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Format>, 6> formats = {{
-    {"jsonl", Format::json_lines},
-    {"edn", Format::jepsen_edn},
-    {"json", Format::jepsen_json},
-    {"porcupine", Format::porcupine},
-    {"etcd", Format::etcd},
-    {"etcd-report", Format::etcd_report},
-}};
+// The names have the order of Format.
+constexpr std::array format_names = {"jsonl", "edn", "porcupine", "etcd", "etcd-report", "json"};
 
 // Returns true if the text begins like an array of JSON objects: [{"key": ... In EDN, no colon
 // follows a key, unless it belongs to a keyword.
@@ -251,14 +245,12 @@ bool begins_with_map(std::string_view text) {
 }  // namespace
 
 std::string_view name_of(Format format) {
-    for (const auto& [name, known] : formats)
-        if (known == format) return name;
-    return "";
+    return whitewater::name_in<Format::jepsen_json>(format_names, format);
 }
 
 std::optional<Format> format_named(std::string_view name) {
-    for (const auto& [known, format] : formats)
-        if (is_same_word(known, name)) return format;
+    for (std::size_t i = 0; i < format_names.size(); ++i)
+        if (is_same_word(format_names[i], name)) return static_cast<Format>(i);
     return std::nullopt;
 }
 

@@ -104,12 +104,10 @@ class Translation {
     Value value_of(const Datum& datum) { return datum.is_nil() ? Value() : text_for(datum); }
 
     void fail_in_call(const Logged& logged, std::string message) {
-        error_ = Diagnostic{
-            {log_.file, logged.call_line, logged.call_column, 1}, std::move(message), ""};
+        error_ = log_.error_in(logged.call_line, logged.call_column, std::move(message));
     }
     void fail_in_end(const Logged& logged, std::string message) {
-        error_ =
-            Diagnostic{{log_.file, logged.end_line, logged.end_column, 1}, std::move(message), ""};
+        error_ = log_.error_in(logged.end_line, logged.end_column, std::move(message));
     }
 
     // Returns true if the format names a key for each operation.

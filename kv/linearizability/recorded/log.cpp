@@ -29,8 +29,7 @@ bool is_read_operation(std::string_view f) {
 
 std::string name_of_files(const std::vector<NamedText>& files) {
     if (files.size() == 1) return files[0].file;
-    return fmt::format("{} and {} other file{}", files[0].file, files.size() - 1,
-                       files.size() == 2 ? "" : "s");
+    return fmt::format("{} and {}", files[0].file, counted(files.size() - 1, "other file"));
 }
 
 Place Log::place_of(int line) const {
@@ -62,22 +61,20 @@ void Log::ignore(const Ignored& ignored, int line) {
 std::optional<Diagnostic> Log::missing_value_error(const Logged& logged) const {
     const bool is_there = logged.has_result || format == Format::json_lines;
     if (logged.ending != Ending::ok || is_there) return std::nullopt;
-    return Diagnostic{
-        {file, logged.end_line, logged.end_column, 1},
-        fmt::format("this ok of a {} has no value (write nil if nothing was there)", logged.f),
-        ""};
+    return error_in(
+        logged.end_line, logged.end_column,
+        fmt::format("this ok of a {} has no value (write nil if nothing was there)", logged.f));
 }
 
 std::optional<Diagnostic> Log::nil_argument_error(const Logged& logged) const {
     const Datum& argument = logged.argument;
     if (to_text(argument) != "nil") return std::nullopt;
     const bool is_there = argument.line > 0;
-    return Diagnostic{
-        {file, is_there ? argument.line : logged.call_line,
-         is_there ? argument.column : logged.call_column, 1},
+    return error_in(
+        is_there ? argument.line : logged.call_line,
+        is_there ? argument.column : logged.call_column,
         fmt::format("{} needs a value other than nil, because nil means that there was none",
-                    logged.f),
-        ""};
+                    logged.f));
 }
 
 std::optional<bool> as_flag(const Datum& value) {
@@ -89,26 +86,21 @@ std::optional<bool> as_flag(const Datum& value) {
 // Counts the ignored lines, operations, and fields by their names.
 
 void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
-    Omission* known = find(ignored);
     Ignored added = ignored;
-    if (known == nullptr && all_.size() >= max_names) {
+    const auto is_same = [&added](const Omission& noted) {
+        return noted.kind == added.kind && noted.doubt == added.doubt && noted.name == added.name;
+    };
+    auto known = std::ranges::find_if(all_, is_same);
+    if (known == all_.end() && all_.size() >= max_names) {
         added.name = "other";
-        known = find(added);
+        known = std::ranges::find_if(all_, is_same);
     }
-    if (known == nullptr)
+    if (known == all_.end())
         return all_.push_back({added.kind, std::string(added.name), added.doubt, added.why, 1,
                                std::string(file), line, added.role, added.readings});
     ++known->count;
     // Events may come in order of time, not of line.
     if (line < known->line && file == known->file) known->line = line;
-}
-
-Omission* Omissions::find(const Ignored& ignored) {
-    for (Omission& omission : all_)
-        if (omission.kind == ignored.kind && omission.doubt == ignored.doubt &&
-            omission.name == ignored.name)
-            return &omission;
-    return nullptr;
 }
 
 }  // namespace whitewater::linearizability

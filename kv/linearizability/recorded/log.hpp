@@ -63,8 +63,6 @@ class Omissions {
     const std::vector<Omission>& all() const { return all_; }
 
   private:
-    Omission* find(const Ignored& ignored);
-
     std::vector<Omission> all_;
 };
 
@@ -179,6 +177,10 @@ struct Log {
     // Returns "line 7", and names the file if there are several.
     std::string line_text(int line) const;
     std::string_view format_name() const { return style.empty() ? name_of(format) : style; }
+    // Returns an error at this line of the log. The column 0 means the whole line.
+    Diagnostic error_in(int line, int column, std::string message) const {
+        return {{file, line, column, 1}, std::move(message), ""};
+    }
     // Moves an error about a line of the log to that place.
     Diagnostic located(Diagnostic error) const;
 

@@ -288,10 +288,9 @@ const Logged* read_of_collection(const Log& log) {
 
 Diagnostic unsupported_model_error(const Log& log, const Logged& operation,
                                    const std::string& model) {
-    return {{log.file, operation.call_line, operation.call_column, 1},
-            fmt::format("this '{}' looks like an operation of a {}, and {}", printable(operation.f),
-                        model, unsupported_model_text(model)),
-            ""};
+    return log.error_in(operation.call_line, operation.call_column,
+                        fmt::format("this '{}' looks like an operation of a {}, and {}",
+                                    printable(operation.f), model, unsupported_model_text(model)));
 }
 
 // Returns the error for an operation that none of our models has. If it belongs to a well-known
@@ -305,13 +304,12 @@ Diagnostic no_model_error(const Log& log, const Logged& operation) {
         if (workload.operations.contains(name))
             return unsupported_model_error(log, operation,
                                            is_set ? "set" : std::string(workload.model));
-    return {
-        {log.file, operation.call_line, operation.call_column, 1},
+    return log.error_in(
+        operation.call_line, operation.call_column,
         fmt::format("no model has the operation '{0}'. If it means get, put, remove, append, cas, "
                     "acquire, release, enqueue, dequeue, push, pop, or txn, say so, as in --field "
                     "get={1} or --field put={1}. If it changes nothing, --ignore {1} leaves it out",
-                    printable(operation.f), as_argument(std::string(operation.f))),
-        ""};
+                    printable(operation.f), as_argument(std::string(operation.f))));
 }
 
 // Returns the name of `model`, which the names of the operations suggest. But Jepsen's banks,
