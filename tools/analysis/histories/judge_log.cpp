@@ -61,6 +61,11 @@ std::size_t failed_cas(const History& history, const Violation& violation) {
     return count;
 }
 
+bool is_linearizable(const History& history, const Deadline& deadline) {
+    const auto search_with = [&](const SearchBudget& search) { return judge(history, search); };
+    return until(deadline.explanation(), search_with).judgement == Judgement::ok;
+}
+
 // Returns a hint if the history is linearizable provided that a write which was recorded as failed
 // did write what the wrong answer shows. Otherwise returns an empty string. `culprit` is the index
 // of that answer in the log.
@@ -76,15 +81,25 @@ std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t c
     Log retried_log = log;
     // An operation that ends with `info` may take effect at any time after its call, or never.
     retried_log.operations[index].ending = Ending::info;
-    const History retried_history = store_history(retried_log, model).value();
-    const auto verdict = until(deadline.explanation(), [&](const SearchBudget& search) {
-        return judge(retried_history, search);
-    });
-    if (verdict.judgement != Judgement::ok) return {};
+    if (!is_linearizable(store_history(retried_log, model).value(), deadline)) return {};
     return fmt::format(
         "If {}, which was recorded as failed {}, had taken effect, this history would be "
         "linearizable. After a timeout, nobody knows that, so record it as info.",
         describe(*failed_write), when_ended(log.operations[index]));
+}
+
+// Returns a hint if the history is linearizable with another initial value: the one that `culprit`,
+// the wrong answer, shows. Otherwise returns an empty string.
+std::string hint_at_start(const Log& log, StoreModel model, const Operation& culprit,
+                          const Deadline& deadline) {
+    if (!shows_value(culprit)) return {};
+    const Value shown = value_shown(culprit);
+    if (!is_linearizable(store_history(log, model, shown).value(), deadline)) return {};
+    DataStore store;
+    const bool needs_quotes = shown && (shown == "nil" || shown->empty() ||
+                                        text_of(initial_value(*shown, store)) != *shown);
+    const std::string value = needs_quotes ? '"' + *shown + '"' : shown.value_or("nil");
+    return hint_at(value, fmt::format("every key held {}", describe(shown)));
 }
 
 // Returns a hint if Knossos would accept this wrong answer, or else an empty string.
@@ -121,8 +136,7 @@ std::string advice_on(const History& history, const std::string& key) {
 // Checks the log as a history of a key-value store or a register, within the budget of time, and
 // translates the result back: the checker numbers operations from 1, but the log's indices begin at
 // 0. For a violation, it adds hints at mistakes in the recording that could explain it.
-template <StoreModel model>
-Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
+Result<LogVerdict> judge_store(const Log& log, StoreModel model, const JudgeOptions& options) {
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
     const Deadline deadline(options.budget);
@@ -156,18 +170,8 @@ Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     return verdict;
 }
 
-using JudgeFunction = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
-
-constexpr std::array<std::pair<const char*, JudgeFunction>, 8> judges = {{
-    {"kv", judge_store<StoreModel::kv>},
-    {"register", judge_store<StoreModel::one_register>},
-    {"cas-register", judge_store<StoreModel::cas_register>},
-    {"append", judge_store<StoreModel::append>},
-    {"mutex", judge_mutex},
-    {"queue", judge_queue},
-    {"stack", judge_stack},
-    {"multi-register", judge_registers},
-}};
+constexpr std::array<std::string_view, 8> known_models = {
+    "kv", "register", "cas-register", "append", "mutex", "queue", "stack", "multi-register"};
 
 // Checks the log with the model of this name, in any letter case. Returns an error if we have no
 // such model, which names another tool if one is known for it.
@@ -175,9 +179,10 @@ Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOpt
     model = in_lower_case(model);
     // Elle's names for models that we have.
     if (model == "list-append" || model == "rw-register") model = "multi-register";
-    for (const auto& [name, judge] : judges) {
-        if (model != name) continue;
-        Result<LogVerdict> verdict = judge(log, options);
+    if (std::ranges::contains(known_models, model)) {
+        const std::optional<StoreModel> store = store_model_named(model);
+        Result<LogVerdict> verdict =
+            store ? judge_store(log, *store, options) : judge_object(log, model, options);
         if (verdict) verdict->model = model;
         return verdict;
     }
@@ -209,10 +214,7 @@ Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
 }  // namespace
 
 std::string model_names() {
-    std::string names;
-    for (const auto& [name, judge] : judges)
-        names += (names.empty() ? "" : ", ") + std::string(name);
-    return names;
+    return fmt::format("{}", fmt::join(known_models, ", "));
 }
 
 Result<LogVerdict> judge_log(const Log& log, const std::string& model,
@@ -364,21 +366,6 @@ std::string hint_at(const std::string& value, std::string_view state) {
     return fmt::format(
         "If {} at first, this history would be linearizable. In this case, add --init {}.", state,
         as_argument(value));
-}
-
-std::string hint_at_start(const Log& log, StoreModel model, const Operation& culprit,
-                          const Deadline& deadline) {
-    if (!shows_value(culprit)) return {};
-    const Value shown = value_shown(culprit);
-    const History history = store_history(log, model, shown).value();
-    const linearizability::Verdict verdict = until(
-        deadline.explanation(), [&](const SearchBudget& search) { return judge(history, search); });
-    if (verdict.judgement != linearizability::Judgement::ok) return {};
-    DataStore store;
-    const bool needs_quotes = shown && (shown == "nil" || shown->empty() ||
-                                        text_of(initial_value(*shown, store)) != *shown);
-    const std::string value = !shown ? "nil" : needs_quotes ? '"' + *shown + '"' : *shown;
-    return hint_at(value, fmt::format("every key held {}", describe(shown)));
 }
 
 Datum initial_value(std::string_view text, DataStore& store) {

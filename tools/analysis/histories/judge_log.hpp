@@ -11,7 +11,6 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/explain/timeline.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
 #include "kv/linearizability/recorded/datum.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/result.hpp"
@@ -66,11 +65,12 @@ std::optional<LogVerdict> judge_lists(const linearizability::Log& log);
 // Draws a bar for each operation, and marks those of the core.
 void draw_core(const linearizability::Log& log, LogVerdict& verdict);
 
-// Each function returns an error if the log has an operation that the model doesn't know.
-Result<LogVerdict> judge_mutex(const linearizability::Log& log, const JudgeOptions& options);
-Result<LogVerdict> judge_queue(const linearizability::Log& log, const JudgeOptions& options);
-Result<LogVerdict> judge_stack(const linearizability::Log& log, const JudgeOptions& options);
-Result<LogVerdict> judge_registers(const linearizability::Log& log, const JudgeOptions& options);
+// Checks a history of a lock, a queue, a stack, or registers. Returns an error if the log has an
+// operation that the model doesn't know.
+//
+// REQUIRES: `model` is "mutex", "queue", "stack", or "multi-register".
+Result<LogVerdict> judge_object(const linearizability::Log& log, std::string_view model,
+                                const JudgeOptions& options);
 
 // Returns the name of the model that the log names or that fits its operations. Otherwise returns
 // an error that says what the history is, and which tool checks it.
@@ -137,10 +137,5 @@ std::string as_argument(const std::string& value);
 // Returns a sentence that suggests `--init value`. `state` says what that means: "the lock was
 // held".
 std::string hint_at(const std::string& value, std::string_view state);
-
-// Returns a hint if the history is linearizable with another initial value: the one that `culprit`,
-// the wrong answer, shows. Otherwise returns an empty string.
-std::string hint_at_start(const linearizability::Log& log, linearizability::StoreModel model,
-                          const linearizability::Operation& culprit, const Deadline& deadline);
 
 }  // namespace whitewater::analysis

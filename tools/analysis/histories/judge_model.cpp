@@ -37,17 +37,6 @@ void show_only(const Cause& cause, LogVerdict& verdict) {
     verdict.core.insert_range(verdict.core.begin(), shown);
 }
 
-// Returns a bar for each operation.
-std::vector<Bar> bars_of(const Log& log) {
-    std::vector<Bar> bars;
-    for (const Logged& logged : log.operations) {
-        const bool returned = logged.ending == Ending::ok || logged.ending == Ending::fail;
-        bars.push_back({fmt::format("c{}", logged.process), label_of(logged), logged.called,
-                        returned ? logged.ended : never_returned, Bar::Part::bystander});
-    }
-    return bars;
-}
-
 using CauseOf = Cause (*)(const Log&, const Core&, const ShouldStop&);
 
 // Sets the sentence: the cause or, if none is found, a list of the answers in the core.
@@ -99,22 +88,10 @@ std::string hint_at_start(const std::vector<ModelOperation<Model>>& operations,
     return {};
 }
 
+// `better_tool` is appended to the advice for an undecided history.
 template <class Model>
-constexpr std::string_view better_tool{};
-template <>
-constexpr std::string_view better_tool<Queue> =
-    ". Jepsen's total-queue checker finds lost and duplicated values at any length";
-template <>
-constexpr std::string_view better_tool<MultiRegister> =
-    ". Elle (or elle-cli) checks long histories of transactions without that";
-
-void mark_core(LogVerdict& verdict) {
-    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i)
-        verdict.timeline.bars[verdict.core[i]].part = i == 0 ? Bar::Part::culprit : Bar::Part::core;
-}
-
-template <class Model, CauseOf cause_of>
-Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
+Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options, CauseOf cause_of,
+                               std::string_view better_tool = "") {
     const auto operations = operations_for<Model>(log);
     if (!operations) return operations.errors();
     const auto initial = initial_state<Model>(log);
@@ -128,20 +105,20 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     verdict.path = "search";
     verdict.steps = found.steps;
     verdict.is_out_of_time = deadline.has_passed();
-    verdict.advice = fmt::format("record a shorter history, because this model tries out orders{}",
-                                 better_tool<Model>);
+    verdict.advice =
+        fmt::format("record a shorter history, because this model tries out orders{}", better_tool);
     std::vector<std::size_t> in_log;
     for (std::size_t i = 0; i < log.operations.size(); ++i)
         if (log.operations[i].ending != Ending::fail) in_log.push_back(i);
     for (const std::size_t i : found.order) verdict.order.push_back(in_log[i]);
     for (const std::size_t i : found.core) verdict.core.push_back(in_log[i]);
-    verdict.timeline.bars = bars_of(log);
     verdict.is_core_minimal = found.is_core_minimal;
-    if (verdict.core.empty()) return verdict;
-    const Logged& culprit = log.operations[verdict.core.front()];
-    explain(log, cause_of, deadline, verdict);
-    mark_core(verdict);
-    if (!log.initial) verdict.hint = hint_at_start<Model>(*operations, culprit, deadline);
+    if (!verdict.core.empty()) {
+        const Logged& culprit = log.operations[verdict.core.front()];
+        explain(log, cause_of, deadline, verdict);
+        if (!log.initial) verdict.hint = hint_at_start<Model>(*operations, culprit, deadline);
+    }
+    draw_core(log, verdict);
     return verdict;
 }
 
@@ -155,28 +132,34 @@ std::optional<LogVerdict> judge_lists(const Log& log) {
     verdict.path = "lists";
     verdict.core = std::move(cause.answers);
     verdict.timeline.sentence = std::move(cause.sentence);
-    verdict.timeline.bars = bars_of(log);
-    mark_core(verdict);
+    draw_core(log, verdict);
     return verdict;
 }
 
-Result<LogVerdict> judge_mutex(const Log& log, const JudgeOptions& options) {
-    return judge_model<Mutex, lock_cause>(log, options);
-}
-Result<LogVerdict> judge_queue(const Log& log, const JudgeOptions& options) {
-    return judge_model<Queue, queue_cause>(log, options);
-}
-Result<LogVerdict> judge_stack(const Log& log, const JudgeOptions& options) {
-    return judge_model<Stack, stack_cause>(log, options);
-}
-Result<LogVerdict> judge_registers(const Log& log, const JudgeOptions& options) {
+Result<LogVerdict> judge_object(const Log& log, std::string_view model,
+                                const JudgeOptions& options) {
+    if (model == "mutex") return judge_model<Mutex>(log, options, lock_cause);
+    if (model == "stack") return judge_model<Stack>(log, options, stack_cause);
+    if (model == "queue")
+        return judge_model<Queue>(
+            log, options, queue_cause,
+            ". Jepsen's total-queue checker finds lost and duplicated values at any length");
     if (std::optional<LogVerdict> violation = judge_lists(log)) return std::move(*violation);
-    return judge_model<MultiRegister, registers_cause>(log, options);
+    return judge_model<MultiRegister>(
+        log, options, registers_cause,
+        ". Elle (or elle-cli) checks long histories of transactions without that");
 }
 
 void draw_core(const Log& log, LogVerdict& verdict) {
-    verdict.timeline.bars = bars_of(log);
-    mark_core(verdict);
+    std::vector<Bar>& bars = verdict.timeline.bars;
+    bars.clear();
+    for (const Logged& logged : log.operations) {
+        const bool returned = logged.ending == Ending::ok || logged.ending == Ending::fail;
+        bars.push_back({fmt::format("c{}", logged.process), label_of(logged), logged.called,
+                        returned ? logged.ended : never_returned, Bar::Part::bystander});
+    }
+    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i)
+        bars[verdict.core[i]].part = i == 0 ? Bar::Part::culprit : Bar::Part::core;
 }
 
 }  // namespace whitewater::analysis
