@@ -81,10 +81,6 @@ class JournalTranslator {
 using kv::Field;
 using kv::TraceKind;
 
-std::optional<kv::Request> request_in(std::string_view text) {
-    return kv::decode_transaction(text).and_then(kv::as_request);
-}
-
 void JournalTranslator::preview(std::string_view transaction) {
     const std::optional<kv::Transaction> decoded = kv::decode_transaction(transaction);
     if (!decoded || kv::as_request(*decoded)) return;
@@ -151,7 +147,7 @@ void JournalTranslator::lose(const sim::Record& sent) {
 // -- Clients --------------------------------------------------------------------------------------
 
 sim::Seq JournalTranslator::add_call(NodeId server, sim::Record event, std::string_view text) {
-    const std::optional<kv::Request> request = request_in(text);
+    const auto request = kv::decode_transaction(text).and_then(kv::as_request);
     if (!request || !is_judged(request->key)) {
         ++left_out_;
         return 0;

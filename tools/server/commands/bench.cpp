@@ -54,6 +54,7 @@ class Load {
         for (std::uint64_t i = 0; i < settings.clients; ++i) clients_.emplace_back(*this, i);
     }
 
+    // Each written value is unique, and so are the keys of each run. Ctrl-C ends it early.
     LoadResult run() {
         for (const int number : {SIGINT, SIGTERM})
             loop_.on_signal(number, [this] {
@@ -164,11 +165,6 @@ class Load {
     LoadResult result_;
 };
 
-// Each written value is unique, and so are the keys of each run. Ctrl-C ends it early.
-LoadResult run_load(const LoadSettings& settings) {
-    return Load(settings).run();
-}
-
 constexpr std::array<std::pair<std::string_view, Ratio>, 4> percentiles{
     {{"p50", {500'000}}, {"p90", {900'000}}, {"p99", {990'000}}, {"p99.9", {999'000}}}};
 
@@ -258,9 +254,8 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     std::vector<Diagnostic> errors;
     if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
     if (parsed.has("history"))
-        for (Diagnostic& error : host::output_errors(
-                 {}, {{"--history", file_of(parsed, "history"), host::FileKind::history}}))
-            errors.push_back(std::move(error));
+        errors.append_range(host::output_errors(
+            {}, {{"--history", file_of(parsed, "history"), host::FileKind::history}}));
     const auto reads = scenarios::read_ratio(text_of(parsed, "reads"));
     if (reads.value < Ratio{}) errors.push_back(about("--reads", "expected 0% to 100%"));
     const auto size = read_bytes(text_of(parsed, "value-size"));
@@ -312,7 +307,7 @@ int bench_command(const Words& words) {
             tools::print_err_bytes(fmt::format("\033[K{}s: {} requests per second\r",
                                                so_far.us / 1'000'000, per_second(answers, so_far)));
         };
-    const LoadResult result = run_load(settings);
+    const LoadResult result = Load(settings).run();
     if (settings.progress) tools::print_err_bytes("\033[K");
     if (!history_file.empty()) tools::write_output(history_file, history);
     (parsed.has("json") ? print_json : print_text)(result);

@@ -15,15 +15,6 @@ using tools::text_of;
 
 namespace {
 
-Result<Server::Certificates> certificates_of(const Config& config) {
-    const std::array loaded{load_tls(config.client_tls, TlsRole::server),
-                            load_tls(config.peer_tls, TlsRole::server),
-                            load_tls(config.peer_tls, TlsRole::client)};
-    for (const Result<Tls>& each : loaded)
-        if (!each) return each.errors();
-    return Server::Certificates{loaded[0].value(), loaded[1].value(), loaded[2].value()};
-}
-
 void apply_partition(const std::string& file, const Config& config, Server& server) {
     std::ifstream text(file);
     const Result<NodeSet> side =
@@ -82,7 +73,10 @@ int serve_command(const Words& words) {
     const Config config = tools::or_refuse(load_config(file_of(parsed, "config")));
     if (!parsed.has("node")) tools::refuse("--node", "say which server to run, as in --node 1");
     const NodeSet self = tools::or_refuse(servers_named({text_of(parsed, "node")}, config));
-    const Server::Certificates certificates = tools::or_refuse(certificates_of(config));
+    const Server::Certificates certificates{
+        tools::or_refuse(load_tls(config.client_tls, TlsRole::server)),
+        tools::or_refuse(load_tls(config.peer_tls, TlsRole::server)),
+        tools::or_refuse(load_tls(config.peer_tls, TlsRole::client))};
     return run(config, self.lowest(), certificates, file_of(parsed, "partition-file"));
 }
 

@@ -29,17 +29,14 @@ std::vector<std::string> items_of(const po::variables_map& given, const char* na
 }  // namespace
 
 void add_filter_options(po::options_description& options) {
-    const auto list = [](const char* name) {
-        return po::value<std::vector<std::string>>()->composing()->value_name(name);
-    };
     options.add_options()("all,a",
                           "include every event, even timers, disk traffic, and routine heartbeats")(
         "brief,b", "include only role changes, faults, crashes, and scenario steps")(
         "from", text_value("TIME"), "omit events before this time, such as 1.5s or 200ms")(
         "until", text_value("TIME"), "omit events after this time")(
-        "node", list("NODES"),
+        "node", text_values("NODES"),
         "include only events at these nodes or clients, and messages to them, as in n2 or n2,c1")(
-        "kind", list("KINDS"),
+        "kind", text_values("KINDS"),
         "include only these kinds of events, even if hidden by default, as in role,drop")(
         "why", text_value("EVENT"), "include only this event and its causes");
 }

@@ -60,16 +60,12 @@ std::vector<Bar> bars_near_violation(const Timeline& timeline) {
     Position center = 0;
     for (const Bar& bar : timeline.bars)
         if (bar.part == Bar::Part::culprit) center = bar.from;
-    const auto distance = [&](const Bar& bar) {
-        return bar.from < center ? center - bar.from : bar.from - center;
+    const auto remoteness = [&](const Bar& bar) {
+        return std::pair(bar.part == Bar::Part::bystander,
+                         bar.from < center ? center - bar.from : bar.from - center);
     };
     std::vector<Bar> bars = timeline.bars;
-    std::ranges::stable_sort(bars, [&](const Bar& a, const Bar& b) {
-        const bool a_matters = a.part != Bar::Part::bystander;
-        const bool b_matters = b.part != Bar::Part::bystander;
-        if (a_matters != b_matters) return a_matters;
-        return distance(a) < distance(b);
-    });
+    std::ranges::stable_sort(bars, {}, remoteness);
     if (bars.size() > most_bars) bars.resize(most_bars);
     std::ranges::sort(bars, {}, &Bar::from);
     return bars;
