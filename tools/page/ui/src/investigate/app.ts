@@ -4,6 +4,7 @@ import type { Theme } from '../drawing/theme.js';
 import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import { eventText } from '../engine/words.js';
+import { showToast } from '../page/toast.js';
 import { type Action, actionsOf, keyLabel } from './actions.js';
 import { type Mode, modeNames } from './axis.js';
 import { ClusterView } from './cluster.js';
@@ -66,10 +67,6 @@ export class App implements Page {
     return this.host.theme;
   }
 
-  showMessage(words: string): void {
-    this.host.showMessage(words);
-  }
-
   // Returns the keys and their effects, for the help.
   get keys(): string[][] {
     return this.actions.flatMap(({ key, name }) => (key ? [[keyLabel(key), name]] : []));
@@ -84,14 +81,14 @@ export class App implements Page {
   press(key: string): boolean {
     const action = this.actions.find((one) => one.key === key);
     if (action) this.execute(action);
-    else if (/^\d$/.test(key)) this.showMessage(`There is no n${key} in this run.`);
+    else if (/^\d$/.test(key)) showToast(`There is no n${key} in this run.`);
     return action !== undefined;
   }
 
   private execute({ key = '', run }: Action): void {
     if (![' ', 'r', '<', '>'].includes(key)) this.player.pause();
     const message = run();
-    if (message) this.showMessage(message);
+    if (message) showToast(message);
   }
 
   renderAll(): void {

@@ -6,6 +6,7 @@ import { escapeUnsafe, shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { ExportFormat, Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
+import { showToast } from '../page/toast.js';
 import { layOut } from './lanes.js';
 import type { Model } from './model.js';
 import type { Page } from './page.js';
@@ -14,15 +15,9 @@ import { drawSpaceTime } from './spacetime.js';
 export async function copyLink(page: Page): Promise<void> {
   await page.host.writeAddress();
   const link = location.href;
-  const done = () =>
-    page.showMessage('Link copied. It works for anyone who has this file.');
-  const show = () => page.showMessage(link);
+  const done = () => showToast('Link copied. It works for anyone who has this file.');
+  const show = () => showToast(link);
   navigator.clipboard?.writeText(link).then(done, show) ?? show();
-}
-
-function textExport(
-  name: string, file: string, type: string, make: (model: Model) => string): Export {
-  return { name, run: (page) => saveFile(file, make(page.model), type) };
 }
 
 function traceExport(name: string, file: string, format: ExportFormat): Export {
@@ -30,7 +25,7 @@ function traceExport(name: string, file: string, format: ExportFormat): Export {
     try {
       saveFile(file, page.model.run.trace.exported(format), 'text/plain');
     } catch (problem) {
-      page.showMessage(`Nothing was saved: ${(problem as Error).message}.`);
+      showToast(`Nothing was saved: ${(problem as Error).message}.`);
     }
   };
   return { name, run };
@@ -45,7 +40,8 @@ export const exports: Export[] = [
   { name: 'Save the picture as SVG',
     run: (page) => saveFile('run.svg', svg(page), 'image/svg+xml') },
   { name: 'Save the picture as PNG', run: savePng },
-  textExport('Save a report in Markdown', 'run.md', 'text/markdown', markdownReport),
+  { name: 'Save a report in Markdown',
+    run: (page) => saveFile('run.md', markdownReport(page.model), 'text/markdown') },
   { name: 'Save the scenario', run: (page) => void page.host.save() },
   traceExport('Save for Perfetto (Chrome trace)', 'run.perfetto.json', 'perfetto'),
   traceExport('Save for ShiViz', 'run.shiviz.log', 'shiviz'),

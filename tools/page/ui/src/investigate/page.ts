@@ -11,10 +11,9 @@ export interface Host {
   moved(): void; // the URL is out of date
   writeAddress(): Promise<void>;
   save(): Promise<void>;
-  showMessage(words: string): void; // disappears after a few seconds
 }
 
-export interface Page extends Pick<Host, 'theme' | 'showMessage'> {
+export interface Page extends Pick<Host, 'theme'> {
   readonly model: Model;
   readonly host: Host;
 }

@@ -23,7 +23,7 @@ import { openHelp } from './help.js';
 import { sharePage } from './share.js';
 import { isShortcut } from './shortcuts.js';
 import { TextEditor } from './text_editor.js';
-import { showProblem, showToast, type ToastAction } from './toast.js';
+import { showProblem, showToast } from './toast.js';
 
 // The parts of the page that the frame calls.
 export interface FrameHost {
@@ -31,7 +31,6 @@ export interface FrameHost {
   readonly appearance: Appearance;
   openBugs(opener: HTMLElement): void;
   openStart(): void;
-  titleOfBug(name: string): string; // a few words
 }
 
 // A run to show. `run` and `report` belong to a recorded run.
@@ -65,7 +64,7 @@ export class Frame implements WatchHost {
   private entered: { time: number; seq: number } | undefined; // where Investigate was opened
   private visit = 0; // counts the runs and pages that people have opened
   watch: Watch | undefined;
-  private readonly editor = new TextEditor({ apply: (text) => this.runText(text) });
+  private readonly editor = new TextEditor((text) => this.runText(text));
 
   constructor(private readonly host: FrameHost) {
     const on = (id: string, act: () => void) => byId(id).addEventListener('click', act);
@@ -195,7 +194,7 @@ export class Frame implements WatchHost {
   }
 
   private async refuseWatch(): Promise<void> {
-    this.showMessage(this.whyNotWatch());
+    showToast(this.whyNotWatch());
     if (byId('page').hidden) await this.show('investigate', undefined);
   }
 
@@ -339,10 +338,6 @@ export class Frame implements WatchHost {
     this.watch!.showConflict();
   }
 
-  titleOfBug(name: string): string {
-    return this.host.titleOfBug(name);
-  }
-
   editAsText(line?: number): void {
     this.watch?.playback.pause();
     if (this.session) this.editor.open(this.session, line && this.session.lineInText(line));
@@ -395,10 +390,6 @@ export class Frame implements WatchHost {
     this.watch?.layOut();
   }
 
-  showMessage(words: string, action?: ToastAction): () => void {
-    return showToast(words, action);
-  }
-
   private key(event: KeyboardEvent): void {
     if (!isShortcut(event)) return;
     const isCommand = event.ctrlKey || event.metaKey;
@@ -445,7 +436,7 @@ export class Frame implements WatchHost {
     text = Script.from(text).commentOut('must').text;
     saveFile(name, this.tour && isOther ? withoutNotes(text) : text);
     const option = opening.run?.trace.header.raft ? ', and name its Raft with --raft' : '';
-    this.showMessage(`Saved. Repeat it with: whitewater run ${shellWord(name)}${option}`);
+    showToast(`Saved. Repeat it with: whitewater run ${shellWord(name)}${option}`);
   }
 
   // Shares the state with its scenario, because the receiver has neither this file nor its version.
@@ -454,10 +445,10 @@ export class Frame implements WatchHost {
     const problem = !state.scenario && run && await whyDifferent(
       this.host.simulator, run.trace, { file, scenario: original, seed });
     if (problem && !id)
-      return void this.showMessage('A link can’t repeat this run. Send the file that you opened.');
+      return void showToast('A link can’t repeat this run. Send the file that you opened.');
     const place = problem ? {} : { scenario: state.scenario ?? original, run: '', lesson: '' };
     const shared = { ...state, ...place, dropped: '', origin: '' };
-    await sharePage(await hashOf(shared), name, (words) => this.showMessage(words));
+    await sharePage(await hashOf(shared), name);
   }
 
   // Keeps the state in the URL, so that reloading the page loses nothing.

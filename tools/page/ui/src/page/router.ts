@@ -41,7 +41,6 @@ export class Router {
     };
     this.frame = new Frame({
       simulator, appearance, openStart, openBugs: (opener) => this.bugMenu.open(opener),
-      titleOfBug: (name) => bugNamed(name)?.chip ?? name,
     });
     this.start = new StartPage(byId('start'), common);
     this.museum = new Museum(byId('museum'), common);

@@ -2,10 +2,6 @@
 import { h } from '../drawing/dom.js';
 import type { Refusal, Session } from '../live/session.js';
 
-export interface EditorActions {
-  apply(text: string): Promise<Refusal>;
-}
-
 export class TextEditor {
   private readonly text = h('textarea', {
     spellcheck: 'false', 'aria-label': 'Scenario', rows: 24, 'aria-describedby': 'w-mistakes',
@@ -14,7 +10,7 @@ export class TextEditor {
   private readonly dialog: HTMLDialogElement;
   private original = ''; // the text before the user typed
 
-  constructor(private readonly actions: EditorActions) {
+  constructor(private readonly runText: (text: string) => Promise<Refusal>) {
     this.dialog = h('dialog', { class: 'w-editor', 'aria-labelledby': 'w-editor-title' },
       h('h2', { id: 'w-editor-title' }, 'The scenario'),
       h('p', { class: 'quiet' }, 'The run is repeated with your text. Ctrl+Enter runs it.'),
@@ -68,7 +64,7 @@ export class TextEditor {
   }
 
   private async apply(): Promise<void> {
-    const outcome = await this.actions.apply(this.text.value);
+    const outcome = await this.runText(this.text.value);
     if (!outcome.problem) return this.close();
     const problems = outcome.problems ?? [];
     this.mistakes.replaceChildren(...problems.map(({ line, column, message, hint }) => h('li', {},

@@ -93,12 +93,6 @@ export class Tour implements Guide {
     if (this.mode === 'solved') return 'This is the solution. Go back to the task to try your own.';
     return this.mode === 'story' ? 'You can change the run in a lesson’s task.' : undefined;
   }
-  get offers(): string[] | undefined {
-    return this.lesson.offers;
-  }
-  get hidden(): string[] {
-    return this.lesson.hidden;
-  }
 
   get stepsTitle(): string {
     return this.mode === 'solved' ? 'The solution' : 'Your steps';

@@ -1,12 +1,13 @@
 // Names the bug that is planted in the run, and removes it.
 import { h, setText } from '../drawing/dom.js';
+import { bugNamed } from '../start/bugs.js';
 
 export class BugChip {
   readonly element: HTMLElement;
   private readonly words = h('span');
   private readonly button: HTMLElement;
 
-  constructor(private readonly titleOf: (name: string) => string, remove: () => void) {
+  constructor(remove: () => void) {
     this.button = h('button', { 'aria-label': 'Remove the bug', click: remove }, 'Remove');
     this.element = h('p', { class: 'w-chip', hidden: true }, this.words, this.button);
   }
@@ -15,7 +16,7 @@ export class BugChip {
   show(name: string | undefined, canRemove: boolean): void {
     this.element.hidden = name === undefined;
     this.button.hidden = !canRemove;
-    if (name !== undefined) setText(this.words, `Bug: ${this.titleOf(name)}`);
+    if (name !== undefined) setText(this.words, `Bug: ${bugNamed(name)?.chip ?? name}`);
   }
 }
 

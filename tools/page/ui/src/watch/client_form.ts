@@ -88,8 +88,6 @@ export class ClientForm {
 
   private step(): string {
     const via = Number(this.via.value);
-    return operationStep(this.client, {
-      verb: ClientForm.verb, ...ClientForm.values, ...(via === 0 ? {} : { via }),
-    });
+    return operationStep(this.client, { verb: ClientForm.verb, ...ClientForm.values, via });
   }
 }

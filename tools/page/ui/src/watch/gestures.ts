@@ -13,22 +13,15 @@ import { factList, linesBox, messageFacts, progressTable } from '../panels/facts
 import { verbs } from './client_form.js';
 import { Clients } from './clients.js';
 import { Menu, type MenuContent } from './menu.js';
-import type { Moment } from '../stage/moment.js';
-import { Pointer } from './pointer.js';
+import { Pointer, type Stage } from './pointer.js';
 import { roleWords, Spots } from './spots.js';
 import type { MessageSpot } from '../stage/hits.js';
 import { middleOfLink } from '../stage/paths.js';
-import type { Place, StageLayout, StageOptions } from '../stage/types.js';
+import type { Place, StageOptions } from '../stage/types.js';
 import { nodeList } from './words/phrases.js';
 
 // The state and the actions that gestures use.
-export interface Actor {
-  readonly moment: Moment;
-  readonly layout: StageLayout;
-  readonly canAct: boolean; // false: the run can't be changed
-  readonly messages: MessageSpot[]; // those that people can choose
-  offers(step: string): boolean; // takes a step, or only its first word
-  act(step: string): void;
+export interface Actor extends Stage {
   drop(send: Seq): void;
   prepare(step: string): void; // the user may choose this step next
   hold(isHeld: boolean): void;
@@ -41,7 +34,7 @@ type Focus = NonNullable<StageOptions['focus']>;
 export class Gestures {
   readonly element = h('div', { class: 'w-gestures' });
   readonly clients: Clients;
-  readonly spots: Spots;
+  readonly spots: Spots = new Spots(this);
   question = ''; // replaces the sentence while a menu is open
   hovered: [number, number] | undefined;
   private readonly menu: Menu;
@@ -55,10 +48,6 @@ export class Gestures {
   constructor(scene: HTMLElement, private readonly actor: Actor) {
     this.menu = new Menu(this.element, (step) => actor.act(step), () => this.release(),
       (step) => actor.prepare(step));
-    this.spots = new Spots({
-      chooseServer: (node) => this.chooseServer(node),
-      chooseLink: (link) => this.chooseLink(link, middleOfLink(actor.layout, link)),
-    });
     this.clients = new Clients({
       send: (step) => actor.act(step),
       offers: (verb) => actor.offers(verb),
@@ -66,20 +55,7 @@ export class Gestures {
       closed: () => this.release(),
     });
     this.element.append(this.spots.element, this.clients.element, this.tip);
-    this.pointer = new Pointer(scene, {
-      get layout() { return actor.layout; },
-      get moment() { return actor.moment; },
-      get canAct() { return actor.canAct; },
-      offers: (step) => actor.offers(step),
-      get messages() { return actor.messages; },
-      chooseMessage: (message) => this.chooseMessage(message),
-      chooseLink: (link, at) => this.chooseLink(link, at),
-      choosePartition: (at) => this.choosePartition(at),
-      chooseNothing: () => this.close(),
-      hoverLink: (link) => this.hover(link),
-      cut: (line, groups) => this.cut(line, groups),
-      partition: (groups) => actor.act(partitionStep(groups)),
-    });
+    this.pointer = new Pointer(scene, actor, this);
   }
 
   // Returns what the stage must highlight.
@@ -106,7 +82,7 @@ export class Gestures {
     });
   }
 
-  chooseLink([a, b]: [number, number], at: Place): void {
+  chooseLink([a, b]: [number, number], at = middleOfLink(this.actor.layout, [a, b])): void {
     const { run, seq } = this.actor.moment;
     const items = this.itemsOf(linkGestures(run, a, b, seq));
     if (!this.mayAct() || items.length === 0) return;
@@ -117,7 +93,7 @@ export class Gestures {
   }
 
   // Shows the fields of a message, even if the run can't be changed.
-  private chooseMessage({ send, ...at }: MessageSpot): void {
+  chooseMessage({ send, ...at }: MessageSpot): void {
     const { actor } = this;
     if (!actor.offers('drop')) return;
     const { run } = actor.moment;
@@ -128,7 +104,7 @@ export class Gestures {
       name: run.label(send).replaceAll('_', ' '), role, at, keepAway: 24,
       facts: h('div', {}, factList(messageFacts(run, send)), linesBox(serverLines(run, send))),
       items: !actor.canAct || run.messages.isLost(send) ? [] : [{
-        title: 'Drop', explanation: 'Only this message is lost.', key: 'd',
+        title: 'Drop', text: 'Only this message is lost.', key: 'D',
         step: dropOf(run, send).step, take: () => actor.drop(send),
       }],
     });
@@ -142,7 +118,7 @@ export class Gestures {
     return true;
   }
 
-  private choosePartition(at: Place): void {
+  choosePartition(at: Place): void {
     if (!this.mayAct() || !this.actor.offers('heal')) return;
     this.open({ servers: [...this.actor.layout.servers.keys()] }, 'Heal the network?', {
       name: 'Partition', role: '', at, keepAway: 24, items: this.itemsOf([healGesture]),
@@ -194,13 +170,13 @@ export class Gestures {
     return this.pointer.cancel() || wasOpen;
   }
 
-  private hover(link: [number, number] | undefined): void {
+  hover(link: [number, number] | undefined): void {
     if (link?.join() === this.hovered?.join()) return;
     this.hovered = link;
     this.actor.draw();
   }
 
-  private cut(line: [Place, Place] | undefined, groups: number[][] | undefined): void {
+  cut(line: [Place, Place] | undefined, groups: number[][] | undefined): void {
     if (!line && !this.line) return;
     if (line && !this.line) {
       this.menu.close();
@@ -253,10 +229,9 @@ export class Gestures {
   private digit(node: number): boolean {
     const [other] = this.menu.isOpen && !this.focus?.message ? this.focus?.servers ?? [] : [];
     if (this.chosen) this.toggleChosen(node);
-    else if (other !== undefined && other !== node) {
-      const link: [number, number] = [Math.min(other, node), Math.max(other, node)];
-      this.chooseLink(link, middleOfLink(this.actor.layout, link));
-    } else this.spots.focus(node);
+    else if (other !== undefined && other !== node)
+      this.chooseLink([Math.min(other, node), Math.max(other, node)]);
+    else this.spots.focus(node);
     return true;
   }
 
@@ -287,8 +262,6 @@ export class Gestures {
   }
 
   private itemsOf(gestures: Gesture[]): MenuContent['items'] {
-    return gestures.filter(({ step }) => this.actor.offers(step))
-      .map(({ title, text, key, step }) =>
-        ({ title, explanation: text, key: key.toLowerCase(), step }));
+    return gestures.filter(({ step }) => this.actor.offers(step));
   }
 }

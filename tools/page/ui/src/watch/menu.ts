@@ -1,13 +1,10 @@
 // The menu of a server, a link, a message, or a partition: what could happen to it, and the step
 // that this adds. On small screens, it is a sheet at the bottom.
 import { h } from '../drawing/dom.js';
+import type { Gesture } from '../live/gesture.js';
 import type { Place } from '../stage/types.js';
 
-export interface MenuItem {
-  title: string; // "Crash"
-  explanation: string; // "It can lose what isn't on disk yet."
-  key: string; // "x"; '' if none
-  step: string; // the scenario line that it adds
+export interface MenuItem extends Omit<Gesture, 'id'> {
   take?(): void; // adds the step, unless it just belongs to the present moment
 }
 
@@ -76,8 +73,8 @@ export class Menu {
       pointerenter: (event) => (event.target as HTMLElement).focus({ preventScroll: true }),
       click: () => this.take(item),
     }, h('span', { class: 'w-menu-title' }, item.title),
-    h('span', { class: 'w-menu-why' }, item.explanation),
-    item.key && h('kbd', { 'aria-hidden': 'true' }, item.key.toUpperCase()));
+    h('span', { class: 'w-menu-why' }, item.text),
+    h('kbd', { 'aria-hidden': 'true' }, item.key));
   }
 
   private take(item: MenuItem): void {
@@ -86,20 +83,16 @@ export class Menu {
     else this.choose(item.step);
   }
 
-  // Chooses the item with this key. Returns false if there is none.
-  takeKey(key: string): boolean {
-    const item = this.content?.items.find((one) => one.key === key.toLowerCase());
-    if (item) this.take(item);
-    return item !== undefined;
-  }
-
   private key(event: KeyboardEvent): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const item =
+      this.content?.items.find(({ key }) => key.toLowerCase() === event.key.toLowerCase());
     if (event.key === 'Escape' || event.key === 'Tab') this.close();
     else if (step) {
       const at = this.buttons.indexOf(document.activeElement as HTMLButtonElement);
       this.buttons[(at + step + this.buttons.length) % this.buttons.length]?.focus();
-    } else if (event.ctrlKey || event.metaKey || event.altKey || !this.takeKey(event.key)) return;
+    } else if (event.ctrlKey || event.metaKey || event.altKey || !item) return;
+    else this.take(item);
     event.preventDefault();
     event.stopPropagation();
   }

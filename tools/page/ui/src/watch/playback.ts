@@ -18,12 +18,11 @@ export class Playback {
   isPlaying = false;
   isHeld = false; // a menu is open, so time stands still
   clock!: Clock;
-  isIdle = false; // no message is in flight, so time runs faster
+  facts!: RunFacts; // of the session's current run
   isReading = false; // a sentence needs time, so time doesn't run faster
   stop: Stop | undefined;
   private haste = 1; // how many times faster than usual it plays
   private session!: Session;
-  private facts!: RunFacts;
   private last = 0; // wall time of the last frame
   private lastStep = 0; // the same, of the last change with reduced motion
   private readonly still = matchMedia('(prefers-reduced-motion: reduce)');
@@ -38,11 +37,6 @@ export class Playback {
     this.time = time;
     this.stop = undefined;
     this.isPlaying = false;
-  }
-
-  // Uses another run of the same session.
-  use(facts: RunFacts): void {
-    this.facts = facts;
   }
 
   get isStill(): boolean {
@@ -79,9 +73,9 @@ export class Playback {
   }
 
   private advanced(span: number): number {
-    this.isIdle = !this.isReading &&
+    const mayHurry = !this.isReading &&
       isIdle(this.session.run, this.time, easingMargin * this.clock.rate);
-    return this.time + this.haste * this.clock.advance(span, this.isIdle);
+    return this.time + this.haste * this.clock.advance(span, mayHurry);
   }
 
   private stepped(now: number): number {

@@ -59,10 +59,8 @@ export class Spots {
     }
   }
 
-  focus(node: number): boolean {
-    const button = this.servers.get(node);
-    button?.focus({ preventScroll: true });
-    return button !== undefined;
+  focus(node: number): void {
+    this.servers.get(node)?.focus({ preventScroll: true });
   }
 }
 

@@ -1,6 +1,6 @@
 // Watch: shows a run as it happens, and lets people change it. Each gesture becomes a step of the
 // scenario, and the run is repeated from its start.
-import { h } from '../drawing/dom.js';
+import { formatCount, h } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { latestLeader } from '../engine/progress.js';
@@ -8,6 +8,7 @@ import type { Run } from '../engine/run.js';
 import { formatSeconds } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import type { Outcome, Session } from '../live/session.js';
+import { showToast } from '../page/toast.js';
 import { Answer } from './answer.js';
 import { BugChip, bugIn } from './bug_chip.js';
 import { Gestures } from './gestures.js';
@@ -32,18 +33,15 @@ export interface WatchHost {
   explain(): void;
   help(): void;
   addBug(): void;
-  titleOfBug(name: string): string;
   moved(): void; // the picture has come to rest at another moment
   editAsText(line?: number): void;
-  // Returns a function that hides the message.
-  showMessage(words: string, action?: { name: string; run(): void }): () => void;
 }
 
 // A lesson that leads through the run.
 export interface Guide {
   readonly refusal: string | undefined; // why the reader can't change the run now
-  readonly hidden: string[]; // the parts of the picture that it leaves out
-  readonly offers: string[] | undefined; // the only steps that the reader can add
+  // The parts of the picture that it leaves out, and the only steps that the reader can add.
+  readonly lesson: { hidden: string[]; offers?: string[] };
   readonly stepsTitle: string;
   addedSteps(all: StepRow[], scenario: string): StepRow[]; // the same array for the same rows
   replay(): void; // plays those steps
@@ -86,7 +84,7 @@ export class Watch {
   constructor(private readonly box: HTMLElement, private readonly host: WatchHost) {
     const { playback } = this;
     const removeBug = () => void this.change(this.session.setMutation(undefined));
-    this.chips = [1, 2].map(() => new BugChip((name) => host.titleOfBug(name), removeBug));
+    this.chips = [1, 2].map(() => new BugChip(removeBug));
     this.sentence = new Sentence({
       backToEnd: () => this.goTo(this.session.end),
       explain: () => host.explain(), withoutBug: removeBug,
@@ -148,9 +146,8 @@ export class Watch {
     const before = this.facts?.run;
     const { report, run } = this.session;
     this.facts = new RunFacts(run, report);
-    this.playback.use(this.facts);
-    if (this.narrator) this.narrator.replace(this.facts.captions);
-    else this.narrator = new Narrator(this.facts.captions);
+    this.playback.facts = this.facts;
+    this.narrator?.replace(this.facts.captions);
     this.gestures.clients.begin(run);
     this.legend.replaceChildren(...legendItems(run),
       h('li', {}, h('button', { click: () => this.host.help() }, 'All symbols')));
@@ -169,19 +166,16 @@ export class Watch {
     ++this.pending;
     const outcome = await work.finally(() => --this.pending);
     if (outcome.problem) {
-      this.host.showMessage(outcome.problem);
+      showToast(outcome.problem);
       return outcome;
     }
     this.hideUndo();
     this.isShowingSteps = false;
     playback.time = outcome.time ?? playback.time;
     const left = outcome.leftOut.map((step) => `“${step}” can’t run anymore, so it was left out.`);
-    const removed = outcome.removed === 0 ? []
-      : [`${outcome.removed} later ${outcome.removed === 1 ? 'step' : 'steps'} removed.`];
-    const warning = outcome.warning ? [outcome.warning] : [];
-    if (left.length + removed.length + warning.length > 0)
-      this.hideUndo = this.host.showMessage([...removed, ...left, ...warning].join(' '),
-        { name: 'Undo', run: () => void this.undo() });
+    const removed = outcome.removed > 0 && `${formatCount(outcome.removed, 'later step')} removed.`;
+    const words = [removed, ...left, outcome.warning].filter(Boolean).join(' ');
+    if (words) this.hideUndo = showToast(words, { name: 'Undo', run: () => void this.undo() });
     if (!playback.isStill) playback.play();
     this.draw();
     return outcome;
@@ -216,7 +210,7 @@ export class Watch {
     return !this.host.isEmbedded && this.refusal === undefined;
   }
   offers(step: string): boolean {
-    return this.guide?.offers?.includes(step.split(' ')[0]) ?? true;
+    return this.guide?.lesson.offers?.includes(step.split(' ')[0]) ?? true;
   }
   private get refusal(): string | undefined {
     return this.guide?.refusal ?? this.session.readOnlyReason;
@@ -234,7 +228,7 @@ export class Watch {
     void this.change(this.session.act(step, this.playback.time));
   }
   refuse(): void {
-    if (this.refusal) this.host.showMessage(this.refusal);
+    if (this.refusal) showToast(this.refusal);
   }
   hold(isHeld: boolean): void {
     this.playback.isHeld = isHeld;
@@ -295,7 +289,7 @@ export class Watch {
     const style = isSmall ? 'embed' : isNarrow.matches || isLow.matches ? 'phone' : 'wide';
     const clients = isSmall ? undefined // no cards lie on the stage
       : this.gestures.clients.anchors(this.section.getBoundingClientRect());
-    const hidden = this.guide?.hidden;
+    const hidden = this.guide?.lesson.hidden;
     const { hasNames } = this.host;
     const top = this.roomAbove(style);
     this.scene.layOut(this.moment, { style, top, hidden, hasNames }, clients);
@@ -308,7 +302,7 @@ export class Watch {
   private roomAbove(style: StageStyle): number | undefined {
     const { offsetHeight, offsetTop } = this.sentence.element;
     if (!this.guide) return this.hasConflict ? offsetTop + offsetHeight + 8 : undefined;
-    const hasCounts = !this.guide.hidden.includes('counts');
+    const hasCounts = !this.guide.lesson.hidden.includes('counts');
     if (style === 'phone') return hasCounts ? 22 : 4;
     return hasCounts ? undefined : 76;
   }
@@ -327,7 +321,7 @@ export class Watch {
     }
     const conflict = playback.isAtConflict ? facts.conflict : undefined;
     const isPast = playback.time < session.end - 1;
-    const hidden = this.guide?.hidden;
+    const hidden = this.guide?.lesson.hidden;
     const center = hidden?.includes('counts') ? undefined : centerAt(moment);
     this.scene.draw(this.host.theme, moment,
       { ...gestures.options, center, conflict, hidden, isStill: playback.isStill });
