@@ -1,7 +1,7 @@
 // Entry point: reads the trace in the page, or a file that the user opens, and shows it. A page
 // without a trace begins with the start page.
 import { byId } from './drawing/dom.js';
-import { Damage } from './engine/damage.js';
+import { Damage, messageOf } from './engine/damage.js';
 import { compile } from './engine/instance.js';
 import { readTracesWith } from './engine/read.js';
 import { parseReport } from './engine/report.js';
@@ -37,7 +37,7 @@ function bytesOf(base64: string): Uint8Array {
 }
 
 function fail(problem: unknown): void {
-  const message = problem instanceof Error ? problem.message : String(problem);
+  const message = messageOf(problem);
   const words = problem instanceof Damage ? message
     : `the trace is damaged, or this page has a bug: ${message}`;
   byId('failure-words').textContent = words;

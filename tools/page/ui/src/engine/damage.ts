@@ -3,3 +3,7 @@
 export class Damage extends Error {
   override name = 'Damage';
 }
+
+export function messageOf(problem: unknown): string {
+  return problem instanceof Error ? problem.message : String(problem);
+}

@@ -3,8 +3,8 @@ import { escapeUnsafe } from './text.js';
 import type { Header } from './trace.js';
 
 // Returns the opening comment, which says what the run is about, or '' if there is none.
-export function aboutOf(header: Header): string {
-  const lines = header.scenario.split('\n');
+export function aboutOf({ scenario }: Pick<Header, 'scenario'>): string {
+  const lines = scenario.split('\n');
   const end = lines.findIndex((line) => !line.startsWith('#'));
   const comment = lines.slice(0, end < 0 ? lines.length : end).map((line) => line.slice(1).trim());
   return escapeUnsafe(comment.join(' ').trim());

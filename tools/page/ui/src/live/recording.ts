@@ -1,5 +1,6 @@
 // Opens a trace file. The simulator judges it, as `whitewater view` does. If the simulator can't,
 // the page still shows the events.
+import { messageOf } from '../engine/damage.js';
 import { readTrace } from '../engine/read.js';
 import type { Report } from '../engine/report.js';
 import type { Trace } from '../engine/trace.js';
@@ -35,7 +36,7 @@ export async function openRecording(
     lack = 'This page doesn’t say which faults the failure needs';
     return { trace, report: await withTestedFaults(simulator, trace, report) };
   } catch (problem) {
-    const reason = problem instanceof Error ? problem.message : String(problem);
+    const reason = messageOf(problem);
     return { trace, report, warning: `${lack}: ${reason}. Try “whitewater view TRACE”.` };
   }
 }

@@ -1,4 +1,5 @@
 // The scenario that gestures edit, and the run that the page shows for it.
+import { messageOf } from '../engine/damage.js';
 import { readTrace } from '../engine/read.js';
 import { parseReport, type Report } from '../engine/report.js';
 import { Run } from '../engine/run.js';
@@ -361,8 +362,4 @@ function totalEvents(list: Shown[]): number {
 export function problemOf(error: unknown): Refusal {
   const problems = error instanceof Mistakes ? error.problems : undefined;
   return { problem: messageOf(error), problems };
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -34,7 +34,7 @@ export class BugMenu {
     this.dialog = h('dialog', {
       class: 's-bugs', 'aria-labelledby': 's-bugs-title',
       // The dialog fills its box, so only a click beside it hits the dialog itself.
-      click: (event) => event.target === this.dialog && this.close(),
+      click: (event) => event.target === this.dialog && this.dialog.close(),
     },
     h('div', { class: 's-bugs-box' },
       h('h2', { id: 's-bugs-title' }, 'Add a bug'),
@@ -55,12 +55,8 @@ export class BugMenu {
     this.dialog.querySelector<HTMLElement>('input:checked')!.focus({ preventScroll: true });
   }
 
-  close(): void {
-    this.dialog.close();
-  }
-
   private leave(act: () => void): void {
-    this.close();
+    this.dialog.close();
     act();
   }
 

@@ -1,5 +1,6 @@
 // The planted bugs, each with a run that fails.
 import { planted, type PlantedBug } from 'scenario-library';
+import { aboutOf } from '../engine/scenario.js';
 import { runOf, runs, type StartRun } from './runs.js';
 
 export interface Bug extends PlantedBug {
@@ -7,17 +8,11 @@ export interface Bug extends PlantedBug {
   watchFor: string; // what happens in that run
 }
 
-// Returns the comment at the top of a scenario as one line.
-function openingComment(scenario: string): string {
-  const comment = /^(#.*\n)+/.exec(scenario)?.[0] ?? '';
-  return comment.replace(/^#|\n/gm, '').trim();
-}
-
 export const bugs: Bug[] = planted.map((bug) => {
   const { name, text, time, title } = bug;
   const run = runs.find((one) => one.bug === name) ??
     runOf(`bug_demos/${name}`, { title, text, time, bug: name });
-  return { ...bug, run, watchFor: openingComment(run.scenario) };
+  return { ...bug, run, watchFor: aboutOf(run) };
 });
 
 // The bugs of the menu “Add a bug”.

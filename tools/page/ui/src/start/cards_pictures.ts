@@ -2,10 +2,10 @@
 import { h, Surface } from '../drawing/dom.js';
 import { CanvasPen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
-import { readTrace } from '../engine/read.js';
-import { parseReport } from '../engine/report.js';
-import { Run } from '../engine/run.js';
-import type { Simulates } from '../live/session_run.js';
+import { messageOf } from '../engine/damage.js';
+import type { Run } from '../engine/run.js';
+import { Script } from '../live/script.js';
+import { Player, type Simulates } from '../live/session_run.js';
 import type { Conflict } from '../stage/facts.js';
 import { type Moment, momentAt } from '../stage/moment.js';
 import { drawThumbnail } from '../stage/thumbnail.js';
@@ -15,6 +15,14 @@ import type { StartRun } from './runs.js';
 export interface PictureHost {
   readonly theme: Theme;
   readonly simulator: Simulates;
+  toggleTheme(): void;
+}
+
+export function themeButton(host: PictureHost): HTMLElement {
+  return h('button', {
+    class: 's-theme', 'aria-label': 'Light or dark', title: 'Light or dark',
+    click: () => host.toggleTheme(),
+  }, '◐');
 }
 
 // Messages in flight need their arrival to be placed, so the run goes on a bit after the picture.
@@ -22,12 +30,11 @@ const margin = 100_000; // µs
 
 // Runs a scenario up to a moment. Throws if the simulator can't run it.
 export async function runUpTo(
-  simulator: Simulates, { scenario, file, seed }: StartRun, time: number,
+  simulator: Simulates, { scenario, file }: StartRun, time: number,
 ): Promise<{ run: Run; conflict: Conflict | undefined }> {
-  const answer = await simulator.run({ scenario, file, seed, until: Math.ceil(time) + margin });
-  if (answer.problems.length > 0) throw new Error(answer.problems[0].message);
-  const run = new Run(await readTrace(answer.trace));
-  return { run, conflict: conflictOf(run, parseReport(answer.report, run)) };
+  const { run, report } = await new Player(simulator, file)
+    .play(Script.from(scenario), { until: Math.ceil(time) + margin });
+  return { run, conflict: conflictOf(run, report) };
 }
 
 // Calls `work` when the browser has nothing else to do.
@@ -40,23 +47,22 @@ interface Picture {
   run: StartRun;
   surface: Surface;
   made(conflict: Conflict | undefined): void;
-  state: 'new' | 'waiting' | 'ready' | 'failed';
   moment?: Moment;
   conflict?: Conflict;
 }
 
 export class Pictures {
+  readonly problem = h('p', { class: 's-problem', role: 'status', hidden: true });
   private readonly all = new Map<Element, Picture>();
-  private readonly waiting: Picture[] = [];
-  private isBusy = false;
+  private readonly wanted = new Set<Picture>();
+  private work = Promise.resolve(); // ends when all of these are made
   // A picture is drawn shortly before it becomes visible.
   private readonly visible = new IntersectionObserver((entries) => {
     for (const { isIntersecting, target } of entries) if (isIntersecting) this.want(target);
   }, { rootMargin: '300px' });
 
-  // Calls `failed` for the first run that can't be drawn.
-  constructor(
-    private readonly host: PictureHost, private readonly failed: (reason: string) => void) {
+  // `advice` follows the reason why pictures are missing.
+  constructor(private readonly host: PictureHost, private readonly advice = '') {
     new MutationObserver(() => this.all.forEach((picture) => this.draw(picture)))
       .observe(document.documentElement, { attributeFilter: ['data-theme'] });
   }
@@ -66,40 +72,36 @@ export class Pictures {
   add(run: StartRun, made: Picture['made'] = () => {}): HTMLCanvasElement {
     const canvas = h('canvas', { class: 's-picture', 'aria-hidden': 'true' });
     const surface = new Surface(canvas, () => this.draw(this.all.get(canvas)!));
-    this.all.set(canvas, { run, surface, made, state: 'new' });
+    this.all.set(canvas, { run, surface, made });
     this.visible.observe(canvas);
     return canvas;
   }
 
-  private want(canvas: Element): void {
-    const picture = this.all.get(canvas)!;
-    if (picture.state !== 'new') return;
-    picture.state = 'waiting';
-    this.waiting.push(picture);
-    this.next();
+  // Says once why the pictures are missing.
+  fail(problem: unknown): void {
+    if (!this.problem.hidden) return;
+    this.problem.textContent = `The pictures are missing: ${messageOf(problem)}.${this.advice}`;
+    this.problem.hidden = false;
   }
 
-  private next(): void {
-    if (this.isBusy || this.waiting.length === 0) return;
-    this.isBusy = true;
-    whenIdle(() => void this.make(this.waiting.shift()!).finally(() => {
-      this.isBusy = false;
-      this.next();
-    }));
+  private want(canvas: Element): void {
+    const picture = this.all.get(canvas)!;
+    if (this.wanted.has(picture)) return;
+    this.wanted.add(picture);
+    this.work = this.work.then(() => this.make(picture));
   }
 
   private async make(picture: Picture): Promise<void> {
+    await new Promise<void>(whenIdle);
     const { time } = picture.run.picture;
     try {
       const { run, conflict } = await runUpTo(this.host.simulator, picture.run, time);
       picture.moment = momentAt(run, time);
       if (conflict && conflict.time <= time) picture.conflict = conflict;
-      picture.state = 'ready';
       picture.made(picture.conflict);
       this.draw(picture);
     } catch (problem) {
-      picture.state = 'failed';
-      this.failed(problem instanceof Error ? problem.message : String(problem));
+      this.fail(problem);
     }
   }
 

@@ -2,28 +2,18 @@
 import { type Room, rooms } from 'scenario-library';
 import { h } from '../drawing/dom.js';
 import { type Bug, bugNamed, bugs, museumWords } from './bugs.js';
-import { type PictureHost, Pictures } from './cards_pictures.js';
+import { type PictureHost, Pictures, themeButton } from './cards_pictures.js';
 import { diffOf } from './diff.js';
 import { MuseumFilter } from './museum_filter.js';
 import { relationWords, withLinks } from './sources.js';
 
-export interface MuseumHost extends PictureHost {
-  toggleTheme(): void;
-}
-
 export class Museum {
-  private readonly pictures: Pictures;
-  private readonly problem = h('p', { class: 's-problem', role: 'status', hidden: true });
+  private readonly pictures = new Pictures(this.host);
   private readonly filter = new MuseumFilter((matches) => this.showOnly(matches));
   private readonly subjects = new Map<HTMLElement, Bug[]>(); // the bugs that each part is about
   private page: HTMLElement | undefined;
 
-  constructor(private readonly box: HTMLElement, private readonly host: MuseumHost) {
-    this.pictures = new Pictures(host, (reason) => {
-      if (this.problem.hidden) this.problem.textContent = `The pictures are missing: ${reason}.`;
-      this.problem.hidden = false;
-    });
-  }
+  constructor(private readonly box: HTMLElement, private readonly host: PictureHost) {}
 
   // Shows the museum in its box, at the bug with this name if there is one.
   show(name?: string): void {
@@ -52,17 +42,14 @@ export class Museum {
     return h('div', { class: 's-page s-museum' },
       h('header', { class: 's-top' },
         h('a', { class: 's-home', href: '#runs' }, '← Whitewater'),
-        h('button', {
-          class: 's-theme', 'aria-label': 'Light or dark', title: 'Light or dark',
-          click: () => this.host.toggleTheme(),
-        }, '◐')),
+        themeButton(this.host)),
       h('div', { class: 's-museum-intro' },
         h('h1', {}, 'Museum of Raft bugs'),
         h('p', {}, `${museumWords} That Raft may have fixed it since. The ` +
           'other bugs only resemble a real one, come from a paper or our own tests, or are made ' +
           'up. Each says which.')),
       this.filter.element,
-      this.problem,
+      this.pictures.problem,
       h('div', { class: 's-rooms' },
         this.contents(),
         h('div', {}, ...rooms.map((room) => this.filtered(bugsOf(room), this.room(room))))));

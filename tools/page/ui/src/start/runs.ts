@@ -25,10 +25,7 @@ export function runOf(path: string, { bug, text, time, title }: RunText): StartR
   const id = path.split('/').pop()!;
   const scenario = scenarios[path];
   const [, seed = '1'] = /^seed\s+(\d+)/m.exec(scenario) ?? [];
-  return {
-    id, title, text, file: `${id}.scenario`, scenario, seed, picture: { time },
-    ...(bug === undefined ? {} : { bug }),
-  };
+  return { id, title, text, file: `${id}.scenario`, scenario, seed, picture: { time }, bug };
 }
 
 // Returns the run of a planted bug, with the moment at which it fails.

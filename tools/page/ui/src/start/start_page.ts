@@ -2,14 +2,13 @@
 import { h } from '../drawing/dom.js';
 import { lessons } from '../tour/lessons.js';
 import { museumWords } from './bugs.js';
-import { type PictureHost, Pictures, whenIdle } from './cards_pictures.js';
+import { type PictureHost, Pictures, themeButton, whenIdle } from './cards_pictures.js';
 import { busy, libraryRun, runs, sandbox, type StartRun } from './runs.js';
 import { LiveDrawing } from './start_page_drawing.js';
 
 export interface StartHost extends PictureHost {
   open(run: StartRun): void;
   openFile(file: File): void;
-  toggleTheme(): void;
 }
 
 const tagline = 'Deterministic simulation testing for Raft';
@@ -19,16 +18,13 @@ const commands = [
 ];
 
 export class StartPage {
-  private readonly drawing: LiveDrawing;
-  private readonly pictures: Pictures;
-  private readonly problem = h('p', { class: 's-problem', role: 'status', hidden: true });
+  private readonly drawing = new LiveDrawing(this.host, busy);
+  private readonly pictures = new Pictures(this.host, ' You can still open a trace file.');
   private page: HTMLElement | undefined;
 
   constructor(private readonly box: HTMLElement, private readonly host: StartHost) {
-    this.drawing = new LiveDrawing(host, busy);
     // The button “Open the sandbox” does the same for the keyboard.
     this.drawing.picture.addEventListener('click', () => host.open(sandbox));
-    this.pictures = new Pictures(host, (reason) => this.say(reason));
   }
 
   // Shows the page in its box, in place of what was there.
@@ -43,9 +39,9 @@ export class StartPage {
     const page = h('div', { class: 's-page s-start' },
       this.header(), this.introduction(), h('div', { class: 's-pair' }, libraryBug(), tour()),
       this.runs(), museum());
-    this.listenForFiles(page);
+    markWhileDragging(page);
     // The text is there first. Only the pictures need the simulator.
-    whenIdle(() => void this.drawing.begin().catch((problem: Error) => this.say(problem.message)));
+    whenIdle(() => void this.drawing.begin().catch((problem) => this.pictures.fail(problem)));
     return page;
   }
 
@@ -64,10 +60,7 @@ export class StartPage {
       h('button', {
         class: 's-button', title: 'Open a trace or a scenario file', click: () => input.click(),
       }, 'Open a file'),
-      h('button', {
-        class: 's-theme', 'aria-label': 'Light or dark', title: 'Light or dark',
-        click: () => host.toggleTheme(),
-      }, '◐'));
+      themeButton(host));
   }
 
   private introduction(): HTMLElement {
@@ -89,7 +82,7 @@ export class StartPage {
         [`#run=${sandbox.id}`, 'Open the sandbox'],
         h('p', {}, 'Whitewater’s own Raft runs in your browser. Crash servers, partition the ' +
           'network, or add a bug, and save the result as a scenario. Or start from a run below.')),
-      this.problem,
+      this.pictures.problem,
       h('ul', { class: 's-cards' }, ...runs.map((run) => h('li', {}, this.card(run)))));
   }
 
@@ -101,32 +94,17 @@ export class StartPage {
         h('p', {}, run.text),
         run.bug !== undefined && h('p', { class: 's-with-bug' }, 'with a planted bug')));
   }
+}
 
-  // Says once why the pictures are missing.
-  private say(reason: string): void {
-    if (!this.problem.hidden) return;
-    this.problem.textContent =
-      `The pictures are missing: ${reason}. You can still open a trace file.`;
-    this.problem.hidden = false;
-  }
-
-  private listenForFiles(page: HTMLElement): void {
-    const mark = (isOver: boolean) => page.classList.toggle('s-dropping', isOver);
-    page.addEventListener('dragover', (event) => {
-      event.preventDefault();
-      mark(event.dataTransfer?.types.includes('Files') ?? false);
-    });
-    page.addEventListener('dragleave', (event) => {
-      if (!page.contains(event.relatedTarget as Node | null)) mark(false);
-    });
-    page.addEventListener('drop', (event) => {
-      event.preventDefault();
-      event.stopPropagation();
-      mark(false);
-      const file = event.dataTransfer?.files[0];
-      if (file) this.host.openFile(file);
-    });
-  }
+// Marks the page while a file is dragged over it. main.ts opens the files that are dropped.
+function markWhileDragging(page: HTMLElement): void {
+  const mark = (isOver: boolean) => page.classList.toggle('s-dropping', isOver);
+  page.addEventListener('dragover', (event) =>
+    mark(event.dataTransfer?.types.includes('Files') ?? false));
+  page.addEventListener('dragleave', (event) => {
+    if (!page.contains(event.relatedTarget as Node | null)) mark(false);
+  });
+  page.addEventListener('drop', () => mark(false));
 }
 
 // Returns a box with a heading, some text, and one link that looks like a button.
