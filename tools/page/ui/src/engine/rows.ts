@@ -48,6 +48,11 @@ export function lastUpTo(items: ArrayLike<number>, limit: number): number {
   return count === 0 ? 0 : items[count - 1];
 }
 
+// Returns the items from `first` to `last`. REQUIRES: `items` is sorted.
+export function within(items: number[], first: number, last: number): number[] {
+  return items.slice(countUpTo(items, first - 1), countUpTo(items, last));
+}
+
 // Returns the nearest item above (1) or below (-1) an integer. REQUIRES: `items` is sorted.
 export function beside(items: ArrayLike<number>, at: number, side: 1 | -1): number | undefined {
   return items[side > 0 ? countUpTo(items, at) : countUpTo(items, at - 1) - 1];

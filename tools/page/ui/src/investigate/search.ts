@@ -1,21 +1,17 @@
 // Searches the events in short time slices, so that typing stays responsive.
-import { parseQuery, type Query } from '../engine/query.js';
-import { countUpTo } from '../engine/rows.js';
+import { parseQuery } from '../engine/query.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 
 const sliceTime = 20; // ms per time slice
 
 export class Search {
-  query: Query;
+  query = parseQuery(this.run, '');
   found: Seq[] = []; // the matches among the events up to `reached`
-  reached: Seq;
+  reached: Seq = this.run.last;
   private timer = 0;
 
-  constructor(private readonly run: Run, private readonly onProgress: () => void) {
-    this.query = parseQuery(run, '');
-    this.reached = run.last;
-  }
+  constructor(private readonly run: Run, private readonly onProgress: () => void) {}
 
   begin(text: string): void {
     this.query = parseQuery(this.run, text);
@@ -35,9 +31,5 @@ export class Search {
       if (this.query.test(++this.reached)) this.found.push(this.reached);
     this.onProgress();
     if (!this.isOver) this.timer = window.setTimeout(() => this.advance(sliceTime));
-  }
-
-  between(first: Seq, last: Seq): Seq[] {
-    return this.found.slice(countUpTo(this.found, first - 1), countUpTo(this.found, last));
   }
 }

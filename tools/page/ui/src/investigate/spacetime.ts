@@ -1,11 +1,11 @@
 // Draws the space-time diagram of the current window: roles, terms, messages, and marks.
-import { LabelSpace } from '../drawing/geometry.js';
+import { LabelSpace, type Place } from '../drawing/geometry.js';
 import { commitMark, readMark, syncMark, truncationMark } from '../drawing/lane_marks.js';
 import type { Pen } from '../drawing/pen.js';
 import { bolt, cross, crown, messageShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
-import { countUpTo } from '../engine/rows.js';
+import { countUpTo, within } from '../engine/rows.js';
 import type { Seq } from '../engine/trace.js';
 import { deadlineNote } from '../engine/verdict.js';
 import { drawIcon } from '../panels/icons.js';
@@ -44,16 +44,16 @@ export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layo
     drawSteps(context);
     omittedFaults = drawFaults(picture, context);
   });
+  const serverLanes = model.servers.map((server) => layout.lanes.get(server)!);
   const fixed = picture.hits.length;
   pen.clip(left - 6, top, width, bottom - top, () => {
-    for (const lane of layout.lanes.values()) drawLane(context, lane);
+    for (const lane of serverLanes) drawLane(context, lane);
     drawPartitions(picture, context.pen);
     if (isDense) drawDensity(context);
     else drawMessages(background);
     drawClients(context);
-    if (isDense) drawRareMarks(context);
-    else drawMarks(context);
-    for (const lane of layout.lanes.values()) nameTerms(context, lane);
+    drawMarks(context, isDense);
+    for (const lane of serverLanes) nameTerms(context, lane);
   });
   const isOut = (y: number) => y < top || y > bottom;
   picture.hits = picture.hits.filter(({ y, y2 }, i) => i < fixed || !isOut(y) || !isOut(y2));
@@ -108,10 +108,20 @@ function drawRuler({ pen, theme, layout, model, symbols }: Picture): void {
   }
 }
 
-interface Stretch {
-  from: Seq;
+interface Extent {
+  x1: number;
+  x2: number;
+}
+
+interface Stretch extends Extent {
   to: Seq; // the event that ended it
   value: number;
+}
+
+// What lasts until the last event reaches the end of the axis.
+function extentOf(picture: Picture, from: Seq, to: Seq): Extent {
+  const { layout, model: { axis, run } } = picture;
+  return { x1: xOf(picture, from), x2: to === run.last ? layout.x(axis.total) : xOf(picture, to) };
 }
 
 // Returns the values of a field that overlap the window.
@@ -119,72 +129,55 @@ function stretches(picture: Picture, address: number, field: string): Stretch[] 
   const { run } = picture.model;
   const { seqs, values, initial } = run.history(address, field);
   const found: Stretch[] = [];
+  const add = (value: number, from: Seq, to = run.last) =>
+    found.push({ value, to, ...extentOf(picture, from, to) });
   const start = Math.max(0, countUpTo(seqs, picture.first) - 1);
-  if (start === 0) found.push({ from: 0, to: seqs[0] ?? run.last, value: initial });
+  if (start === 0) add(initial, 0, seqs[0]);
   for (let i = start; i < seqs.length && seqs[i] <= picture.last; ++i)
-    found.push({ from: seqs[i], to: seqs[i + 1] ?? run.last, value: values[i] });
+    add(values[i], seqs[i], seqs[i + 1]);
   return found;
 }
 
 function drawLane(picture: Picture, lane: Lane): void {
   const { model, pen, theme, layout } = picture;
-  if (!model.run.servers.includes(lane.address)) return;
-  const { axis, run } = model;
-  const x = (seq: Seq) => layout.x(axis.position(seq));
-  const end = (s: { to: Seq }) => (s.to === run.last ? layout.x(axis.total) : x(s.to));
   pen.line(layout.left, lane.top, layout.width, lane.top,
     { stroke: theme.line, width: 1, alpha: 0.7 });
-  const terms = stretches(picture, lane.address, 'term').filter((s) => s.value !== 0);
-  for (const s of terms) drawTerm(picture, lane, s, x(s.from), end(s));
-  const ups = stretches(picture, lane.address, 'up');
-  const roles = stretches(picture, lane.address, 'role');
-  for (const s of roles) drawRole(picture, lane, s, x(s.from), end(s));
-  for (const s of run.pausesOf(lane.address))
-    if (s.from <= picture.last && s.to >= picture.first)
-      drawStopped(picture, lane, 'paused', x(s.from), end(s));
-  for (const s of ups) if (s.value === 0 && s.to > 0)
-      drawStopped(picture, lane, 'down', x(s.from), end(s));
-}
-
-function drawTerm(
-  { pen, theme }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
-  pen.rect(x1, lane.top + 2, Math.max(1, x2 - x1), lane.bottom - lane.top - 3, {
-    fill: termColor(theme, s.value), alpha: 0.4,
-  });
+  for (const { value, x1, x2 } of stretches(picture, lane.address, 'term'))
+    if (value !== 0)
+      pen.rect(x1, lane.top + 2, Math.max(1, x2 - x1), lane.bottom - lane.top - 3,
+        { fill: termColor(theme, value), alpha: 0.4 });
+  for (const s of stretches(picture, lane.address, 'role')) drawRole(picture, lane, s);
+  for (const { from, to } of model.run.pausesOf(lane.address))
+    if (from <= picture.last && to >= picture.first)
+      drawStopped(picture, lane, 'paused', extentOf(picture, from, to));
+  for (const s of stretches(picture, lane.address, 'up'))
+    if (s.value === 0 && s.to > 0) drawStopped(picture, lane, 'down', s);
 }
 
 // Drawn after the messages, whose lines would cross the text.
 function nameTerms(picture: Picture, lane: Lane): void {
-  const { axis, run } = picture.model;
-  const { x } = picture.layout;
-  if (!run.servers.includes(lane.address)) return;
-  for (const s of stretches(picture, lane.address, 'term'))
-    if (s.value !== 0)
-      nameTerm(picture, lane, s, x(axis.position(s.from)),
-        x(s.to === run.last ? axis.total : axis.position(s.to)));
-}
-
-function nameTerm(
-  { pen, theme, layout, labels }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
+  const { pen, theme, layout, labels } = picture;
   const top = Math.max(lane.top, lane.y - Math.max(lane.height / 2, 26)) + 2;
-  const at = Math.max(x1, layout.left) + 4;
-  const room = Math.min(x2, layout.width) - at - 2;
-  if (room < 24 || lane.y - lane.top <= 14) return;
   const style = { color: theme.quiet, size: 9.5 };
-  const name = `term ${s.value}`;
-  const width = pen.measure(name, style);
-  if (width > room || !labels.take(at, at + width, top + 7)) return;
-  pen.rect(at - 2, top + 1, width + 4, 12, { fill: theme.paper, alpha: 0.8, radius: 3 });
-  pen.text(at, top + 7, name, style);
+  for (const { value, x1, x2 } of stretches(picture, lane.address, 'term')) {
+    const at = Math.max(x1, layout.left) + 4;
+    const room = Math.min(x2, layout.width) - at - 2;
+    if (value === 0 || room < 24 || lane.y - lane.top <= 14) continue;
+    const name = `term ${value}`;
+    const width = pen.measure(name, style);
+    if (width > room || !labels.take(at, at + width, top + 7)) continue;
+    pen.rect(at - 2, top + 1, width + 4, 12, { fill: theme.paper, alpha: 0.8, radius: 3 });
+    pen.text(at, top + 7, name, style);
+  }
 }
 
 const bandOf: Record<string, number> = {
   leader: 9, candidate: 6, pre_candidate: 4, follower: 2, learner: 2,
 };
 
-function drawRole(picture: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
+function drawRole(picture: Picture, lane: Lane, { value, x1, x2 }: Stretch): void {
   const { model, pen, theme, layout } = picture;
-  const role = model.run.names.word('role', s.value) ?? 'follower';
+  const role = model.run.names.word('role', value) ?? 'follower';
   const height = Math.min(bandOf[role] ?? 2, lane.height * (role === 'leader' ? 0.8 : 0.35));
   const color = role === 'leader' ? theme.ink
     : role.endsWith('candidate') ? theme.message.vote : theme.quiet;
@@ -196,7 +189,7 @@ function drawRole(picture: Picture, lane: Lane, s: Stretch, x1: number, x2: numb
 }
 
 function drawStopped(
-  { pen, theme, labels, layout }: Picture, lane: Lane, what: string, x1: number, x2: number): void {
+  { pen, theme, labels, layout }: Picture, lane: Lane, what: string, { x1, x2 }: Extent): void {
   pen.rect(x1, lane.top + 2, Math.max(2, x2 - x1), lane.bottom - lane.top - 3,
     { fill: theme.paper, alpha: 0.85 });
   pen.line(x1, lane.y, x2, lane.y, { stroke: theme.quiet, width: 1.5, dash: [3, 4] });
@@ -293,40 +286,36 @@ function drawDensity({ model, pen, theme, layout, first, last }: Picture): void 
   }
 }
 
-function drawMarks(picture: Picture): void {
-  const { model, first, last } = picture;
-  const { kind } = model.run.trace.events;
-  const draw = markers(picture);
-  for (let seq = first; seq <= last; ++seq) draw[kind[seq]]?.(seq);
-}
-
-function drawRareMarks(picture: Picture): void {
-  const { model, first, last } = picture;
-  const draw = markers(picture);
-  const { crash, truncation, loss } = model.landmarks.lists;
-  for (const list of [crash, truncation, loss])
-    for (let i = countUpTo(list, first - 1); i < list.length && list[i] <= last; ++i)
-      draw[model.run.trace.events.kind[list[i]]]?.(list[i]);
-}
-
 const symbolOf: Record<string, string> = {
   vote: 'votes', commit: 'commit', truncate: 'truncation', sync_done: 'disk', file_synced: 'disk',
 };
 
-// Returns a function per kind of event that draws its mark on the server's lane.
-function markers(picture: Picture): ((seq: Seq) => void)[] {
-  const { model, pen, theme, layout } = picture;
-  const { run, axis, view } = model;
-  const { events } = run.trace;
-  const at = (seq: Seq, draw: (x: number, lane: Lane) => void) => {
-    const lane = layout.lanes.get(events.node[seq]);
-    if (!lane) return;
-    const x = layout.x(axis.position(seq));
-    draw(x, lane);
-    const symbol = symbolOf[run.kindName(seq)];
-    if (symbol) picture.symbols.add(symbol);
+type Marker = (place: Place, lane: Lane, seq: Seq) => void;
+
+// Draws the marks on the servers' lanes. A dense window gets only the rare ones.
+function drawMarks(picture: Picture, isDense: boolean): void {
+  const { model: { landmarks, run }, layout, first, last } = picture;
+  const { node, peer } = run.trace.events;
+  const markers = markersOf(picture);
+  const draw = (seq: Seq) => {
+    const kind = run.kindName(seq);
+    const lane = markers.has(kind) && layout.lanes.get(node[seq]);
+    if (!lane || (kind === 'vote' && peer[seq] === 0)) return;
+    const x = xOf(picture, seq);
+    markers.get(kind)!({ x, y: lane.y }, lane, seq);
+    if (symbolOf[kind]) picture.symbols.add(symbolOf[kind]);
     point(picture, seq, x, lane.y);
   };
+  const { crash, truncation, loss } = landmarks.lists;
+  const rare = [crash, truncation, loss];
+  if (isDense) for (const list of rare) within(list, first, last).forEach(draw);
+  else for (let seq = first; seq <= last; ++seq) draw(seq);
+}
+
+// Returns a function per kind of event that draws its mark.
+function markersOf(picture: Picture): Map<string, Marker> {
+  const { model: { run, view }, pen, theme, layout } = picture;
+  const { events } = run.trace;
   // Writes text above or below the lane's line, wherever the lane has room.
   const label = (x: number, { y, top, bottom }: Lane, words: string) => {
     const style = { color: theme.violation, size: 10 };
@@ -337,46 +326,37 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
       one > top && one < bottom && picture.labels.take(x, x + width + 6, one));
     if (row !== undefined) pen.text(x, row, words, style);
   };
-  const by: Record<string, (seq: Seq) => void> = {
-    vote: (seq) => events.peer[seq] !== 0 && at(seq, (x, { y }) =>
-      messageShape(pen, { sort: 'vote' }, x, y, 8, theme.message.vote, theme.paper)),
-    commit: (seq) => at(seq, (x, { y }) => commitMark(pen, theme, { x, y })),
-    crash: (seq) => at(seq, (x, { y }) => bolt(pen, { x, y }, 9, theme.fault)),
-    recovered: (seq) => at(seq, (x, { y }) => drawIcon(pen, theme, 'heal', { x, y })),
-    truncate: (seq) => at(seq, (x, lane) => {
-      truncationMark(pen, theme, { x, y: lane.y });
-      label(x + 4, lane, `✂ from ${events.a[seq]}`);
-    }),
-    disk_lost: (seq) => at(seq, (x, lane) => {
+  const by: Record<string, Marker> = {
+    vote: ({ x, y }) =>
+      messageShape(pen, { sort: 'vote' }, x, y, 8, theme.message.vote, theme.paper),
+    commit: (place) => commitMark(pen, theme, place),
+    crash: (place) => bolt(pen, place, 9, theme.fault),
+    recovered: (place) => drawIcon(pen, theme, 'heal', place),
+    truncate: (place, lane, seq) => {
+      truncationMark(pen, theme, place);
+      label(place.x + 4, lane, `✂ from ${events.a[seq]}`);
+    },
+    disk_lost: ({ x }, lane, seq) => {
       const lost = events.a[seq] - events.b[seq];
       const file = run.names.labelWord(events.kind[seq], events.label[seq]);
       if (lost > 0) label(x + 8, lane, `lost ${lost} B of ${file}`);
-    }),
-    pause: (seq) => at(seq, (x, { y }) => {
+    },
+    pause: ({ x, y }) => {
       pen.rect(x - 3, y - 6, 2, 12, { fill: theme.ink });
       pen.rect(x + 1, y - 6, 2, 12, { fill: theme.ink });
-    }),
-    read_served: (seq) => at(seq, (x, { y }) => readMark(pen, theme, { x, y })),
+    },
+    read_served: (place) => readMark(pen, theme, place),
   };
-  if (!view.hidden.includes('disk')) {
-    const under = (lane: Lane) => lane.y + Math.min(lane.height / 2 - 5, 16);
-    by.sync_done = (seq) => at(seq, (x, lane) => {
-      const begun = layout.x(axis.position(events.cause[seq]));
-      syncMark(pen, theme, begun, { x, y: under(lane) });
-    });
-    by.file_synced = by.sync_done;
-  }
-  const list: ((seq: Seq) => void)[] = [];
-  for (const [name, draw] of Object.entries(by))
-    if (run.names.kind(name) >= 0) list[run.names.kind(name)] = draw as (seq: Seq) => void;
-  return list;
+  if (!view.hidden.includes('disk'))
+    by.sync_done = by.file_synced = ({ x, y }, { height }, seq) => syncMark(
+      pen, theme, xOf(picture, events.cause[seq]), { x, y: y + Math.min(height / 2 - 5, 16) });
+  return new Map(Object.entries(by));
 }
 
 // Only the finding that determines the verdict is never dimmed.
 function drawViolations(picture: Picture, dimPen: Pen): void {
   const { model, theme, layout, first, last } = picture;
-  const { violation } = model.landmarks.lists;
-  const inSight = violation.slice(countUpTo(violation, first - 1), countUpTo(violation, last));
+  const inSight = within(model.landmarks.lists.violation, first, last);
   const { kind, label } = model.run.trace.events;
   const nameAt = (seq: Seq) => model.run.names.labelWord(kind[seq], label[seq]);
   const flags = inSight.map((seq) =>

@@ -6,6 +6,7 @@ import { CanvasPen } from '../drawing/pen.js';
 import { scrollBar } from '../drawing/shapes.js';
 import { light, type Theme } from '../drawing/theme.js';
 import { isServer } from '../engine/names.js';
+import { within } from '../engine/rows.js';
 import { serverLines } from '../engine/server_lines.js';
 import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
@@ -108,7 +109,7 @@ export class SpaceTimeView {
 
   private drawMatches(pen: CanvasPen, theme: Theme): void {
     const { search, axis, view, run } = this.model;
-    const matches = search.between(axis.seqAt(view.from), axis.seqAt(view.to));
+    const matches = within(search.found, axis.seqAt(view.from), axis.seqAt(view.to));
     if (matches.length > mostMatches) return;
     for (const seq of matches) {
       const lane = this.layout.lanes.get(run.trace.events.node[seq]);
