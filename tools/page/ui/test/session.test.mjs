@@ -163,9 +163,9 @@ test('the command line repeats what random sequences of gestures saved', async (
       await session.show(time);
     }
     const saved = await session.save();
-    const result = commandLine(saved.text, `gestures.${seed}`);
-    assert.equal(result.fingerprint, saved.fingerprint, saved.text);
-    assert.notEqual(result.verdict, 'expectation', `${result.findings[0]?.sentence}\n${saved.text}`);
+    const result = commandLine(saved.script.text, `gestures.${seed}`);
+    assert.equal(result.fingerprint, saved.fingerprint, saved.script.text);
+    assert.notEqual(result.verdict, 'expectation', `${result.findings[0]?.sentence}\n${saved.script.text}`);
   }
 });
 

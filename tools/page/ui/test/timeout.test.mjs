@@ -43,7 +43,7 @@ for (const [name, { role = 'candidate', ...lines }] of Object.entries(cases))
     await session.show(now + 500_000);
     const scenario = join(out, 'timeout.scenario');
     const trace = join(out, 'timeout.trace');
-    writeFileSync(scenario, (await session.save()).text);
+    writeFileSync(scenario, (await session.save()).script.text);
     execFileSync(whitewater, ['run', scenario, '--fail-idle', '--trace', trace]);
     const repeated = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
     assert.deepEqual(rolesAroundStep(repeated), ['follower', role]);

@@ -41,10 +41,7 @@ export function byId(id: string): HTMLElement {
 
 export function saveFile(name: string, contents: string | Blob, type = 'text/plain'): void {
   const url = URL.createObjectURL(new Blob([contents], { type }));
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
+  h('a', { href: url, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 

@@ -87,9 +87,7 @@ export class CanvasPen implements Pen {
       else this.c.lineTo(points[i], points[i + 1]);
     if (style.fill) this.c.closePath();
     this.c.lineJoin = 'round';
-    this.c.lineCap = (style.width ?? 1) > 8 ? 'round' : 'butt';
     this.paint(style);
-    this.c.lineCap = 'butt';
   }
 
   circle(x: number, y: number, r: number, style: Style): void {

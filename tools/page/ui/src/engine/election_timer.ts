@@ -31,12 +31,10 @@ function lastReset(run: Run, node: number, seq: Seq): Seq {
   const own = run.eventsAt(node);
   const append = run.names.label('message', 'append_entries');
   const count = countUpTo(own, seq);
-  for (let i = count - 1; i >= Math.max(0, count - searched); --i) {
-    const kind = run.kindName(own[i]);
-    const isAppend = kind === 'deliver' && run.trace.events.label[own[i]] === append;
-    if (isAppend || resets.includes(kind)) return own[i];
-  }
-  return 0;
+  return own.subarray(Math.max(0, count - searched), count).findLast((event) => {
+    const kind = run.kindName(event);
+    return kind === 'deliver' ? run.trace.events.label[event] === append : resets.includes(kind);
+  }) ?? 0;
 }
 
 // Returns the scenario's longest election timeout in microseconds.

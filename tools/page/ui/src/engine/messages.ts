@@ -78,15 +78,10 @@ export class Messages {
 
   // Returns true if this time in flight is several times as long as the median of a sample.
   isLate(transitTime: number): boolean {
-    return this.isOverdue(transitTime / 4);
-  }
-
-  // Returns true if this time in flight is longer than that median.
-  isOverdue(transitTime: number): boolean {
     const deliveries = this.kinds.of('deliver');
     this.usualTransitTime ??= Float64Array.from({ length: 101 }, (_, i) =>
       this.transitTime(deliveries[Math.floor((i * deliveries.length) / 101)])).sort()[50];
-    return transitTime > this.usualTransitTime;
+    return transitTime / 4 > this.usualTransitTime;
   }
 
   // Returns what a reply says, such as "granted", or undefined if the trace doesn't know.

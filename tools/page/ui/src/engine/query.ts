@@ -2,6 +2,7 @@
 import { addressOf, isServer, nameOf } from './names.js';
 import { oncePer } from './once.js';
 import type { Run } from './run.js';
+import { durationOf } from './time_format.js';
 import { exact, type Seq } from './trace.js';
 
 export interface Query {
@@ -127,7 +128,5 @@ const searchedTexts = oncePer((run: Run) => {
 
 // Accepts 1.5s, 200ms, 30us, or 0. Returns NaN for anything else.
 function microseconds(text: string): number {
-  const found = /^([\d.]+)(s|ms|us)$/.exec(text);
-  if (!found) return text === '0' ? 0 : NaN;
-  return Math.round(Number(found[1]) * { s: 1e6, ms: 1e3, us: 1 }[found[2]]!);
+  return text === '0' ? 0 : durationOf(text) ?? NaN;
 }

@@ -222,6 +222,6 @@ export class Run {
 
   // Returns the last event at or before a time in microseconds.
   seqAt(time: number): Seq {
-    return Math.max(countUpTo(this.trace.events.time.subarray(1), time), 0);
+    return countUpTo(this.trace.events.time.subarray(1), time);
   }
 }

@@ -1,4 +1,4 @@
-// Formats times and durations. Only formatTime() shows all six decimals.
+// Formats times and durations, and reads them. Only formatTime() shows all six decimals.
 
 // Returns "12.345 678 s". A narrow no-break space separates milliseconds from microseconds.
 export function formatTime(microseconds: number): string {
@@ -26,4 +26,11 @@ export function formatDuration(microseconds: number): string {
 export function durationWords(microseconds: number): string {
   if (microseconds >= 1e6) return `${microseconds / 1e6}\u202fs`;
   return microseconds >= 1e3 ? `${microseconds / 1e3}\u202fms` : `${microseconds}\u202fµs`;
+}
+
+// Returns the microseconds in a duration such as "2.5s", or undefined if it isn't one.
+export function durationOf(text = ''): number | undefined {
+  const [, number, unit] = /^([\d.]+)(us|ms|s)$/.exec(text) ?? [];
+  const factor = { us: 1, ms: 1e3, s: 1e6 }[unit];
+  return factor && Math.round(Number(number) * factor);
 }

@@ -15,16 +15,13 @@ type DetailType = 'number' | 'flag' | 'word' | 'node' | 'nodes' | 'groups';
 export type DetailRow = [key: number, name: string, type: DetailType, words?: string];
 
 export interface Header {
-  version: number;
   whitewater: string;
   raft?: string; // the Raft under test, if it isn't Whitewater's own
   scenario_file: string;
   seed: number | string;
   fingerprint: string;
-  verdict: string;
   events: number;
   facts: number;
-  texts: number;
   scenario: string;
   schema: {
     kinds: KindRow[];

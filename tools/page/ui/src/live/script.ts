@@ -1,8 +1,9 @@
 // A scenario as lines that gestures add, change, and remove. Comments and formatting survive.
 import type { Run } from '../engine/run.js';
+import { durationOf } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import {
-  durationOf, isBlocking, isSetup, isSilent, type Line, newLine, partsOf, timeText, withoutOutcome,
+  isBlocking, isSetup, isSilent, type Line, newLine, partsOf, timeText, withoutOutcome,
 } from './script_lines.js';
 
 // A step, with the clauses below it if it is a chaos block.

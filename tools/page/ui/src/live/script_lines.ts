@@ -79,10 +79,3 @@ export function isSilent(code: string): boolean {
 export function timeText(time: number): string {
   return `${(time / 1e6).toFixed(time % 1000 === 0 ? 3 : 6)}s`;
 }
-
-// Returns the microseconds in a duration such as "2.5s", or undefined if it isn't one.
-export function durationOf(text = ''): number | undefined {
-  const [, number, unit] = /^([\d.]+)(us|ms|s)$/.exec(text) ?? [];
-  const factor = { us: 1, ms: 1e3, s: 1e6 }[unit];
-  return factor && Math.round(Number(number) * factor);
-}

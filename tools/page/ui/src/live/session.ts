@@ -12,7 +12,7 @@ import {
 } from './session_edits.js';
 import { Queue } from './session_queue.js';
 import { endOfSteps, lineInScript, whyDifferent } from './session_recorded.js';
-import { failedStep, Mistakes, Player, type Simulates } from './session_run.js';
+import { failedStep, Mistakes, type Played, Player, type Simulates } from './session_run.js';
 
 export interface Start {
   name: string;
@@ -28,11 +28,8 @@ export interface Start {
 }
 
 // What a gesture did.
-export interface Outcome {
+export interface Outcome extends Omit<Change, 'shown'> {
   time?: number; // after act(): the moment to show next (µs), right after the new step
-  removed: number; // later steps that the gesture removed
-  leftOut: string[]; // steps that couldn't run anymore
-  warning?: string; // about a step that fails in the new run
   problem?: string; // if set, nothing changed
   problems?: Problem[]; // the mistakes in a text
 }
@@ -41,13 +38,6 @@ export interface Outcome {
 export type Refusal = Pick<Outcome, 'problem' | 'problems'>;
 
 export const unchanged: Refusal = { problem: 'The run stays as it was.' };
-
-export interface Judged {
-  report: Report;
-  run: Run;
-  text: string;
-  fingerprint: string;
-}
 
 // A gesture that was simulated before the user decided.
 interface Prepared {
@@ -73,7 +63,7 @@ export class Session {
   private readonly listeners = new Set<() => void>();
   private extension: { ready: Promise<void>; abort: AbortController } | undefined;
   private longest = Infinity; // the simulator failed to make the run longer than this (µs)
-  private complete: { script: Script; end: number; judged: Promise<Judged> } | undefined;
+  private complete: { script: Script; end: number; judged: Promise<Played> } | undefined;
   private newest: { asked: number; at: number } | undefined; // the times of the last act()
   private prepared: Prepared | undefined;
 
@@ -257,7 +247,7 @@ export class Session {
 
   // Runs the whole scenario with its liveness phase, as the command line does. If the user has
   // changed it, or has seen a violation after its last step, this is the run that save() writes.
-  whole(): Promise<Judged> {
+  whole(): Promise<Played> {
     const shown = { ...this.shown };
     const { isEdited, report, run, script } = shown;
     const seen = report.findings.map(({ event }) => run.trace.events.time[event])
@@ -275,9 +265,9 @@ export class Session {
 
   // Runs what has been shown, and then checks that the cluster recovers. Leaves out scripted steps
   // that haven't started, so that the answer doesn't give away what will happen.
-  judge(): Promise<Judged> {
+  judge(): Promise<Played> {
     return this.queue.later(async () => {
-      if (this.readOnlyReason !== undefined) return { ...this.shown, text: this.text };
+      if (this.readOnlyReason !== undefined) return { ...this.shown };
       const script = await endScript(this.player, this.shown, 'removed');
       const judged = await this.player.finish(script, this.isEdited);
       // Some steps can't be cut short. If `elect n1` takes until 73 ms, the added `at 0.030s` is in
@@ -288,18 +278,13 @@ export class Session {
     });
   }
 
-  // Returns the scenario as a file. `whitewater run` repeats it with this fingerprint.
-  save(): Promise<{ name: string; text: string; fingerprint: string }> {
-    const name = this.start.file.split('/').pop() || 'run.scenario';
+  // Returns the scenario for a file. `whitewater run` repeats it with this fingerprint.
+  save(): Promise<Played> {
     return this.queue.next(async () => {
-      if (this.readOnlyReason !== undefined)
-        return { name, text: this.text, fingerprint: this.shown.fingerprint };
+      if (this.readOnlyReason !== undefined) return this.shown;
       // An unchanged scenario needs no closing `at` if its own steps outlast what has been shown.
       const own = this.isEdited ? undefined : await this.player.play(this.shown.script, {});
-      if (own && this.end <= endOfSteps(own.run))
-        return { name, text: this.text, fingerprint: own.fingerprint };
-      const { text, fingerprint } = await finishAsShown(this.player, this.shown);
-      return { name, text, fingerprint };
+      return own && this.end <= endOfSteps(own.run) ? own : finishAsShown(this.player, this.shown);
     });
   }
 

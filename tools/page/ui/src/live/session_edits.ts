@@ -128,8 +128,7 @@ export async function endScript(
 }
 
 // Runs the script as a file that repeats what has been shown, and then has its liveness phase.
-export async function finishAsShown(
-  player: Player, shown: Shown): Promise<Played & { text: string }> {
+export async function finishAsShown(player: Player, shown: Shown): Promise<Played> {
   const script = await endScript(player, shown, 'kept');
   // The added `at` is left out if it is in the past. A step of the user that fails must stay.
   const played = await player.finish(script, script !== shown.script && !failedStep(shown.report));

@@ -64,8 +64,8 @@ export class Player {
     return this.simulator.run({ scenario, seed, file: this.file, ...options }, signal);
   }
 
-  // Runs the script without the steps that can't run, and lists these. Throws Refused if the step
-  // `own` is one of them.
+  // Runs the script without the steps that can't run, and lists these. Throws an error with the
+  // reason if the step `own` is one of them.
   async playWhatRuns(
     script: Script, options: PlayOptions, own = 0): Promise<Played & { leftOut: string[] }> {
     const leftOut: string[] = [];
@@ -75,7 +75,7 @@ export class Player {
       const { lines, reason } = attempt;
       const steps = script.steps.filter(({ line, end }) =>
         lines.some((wrong) => wrong >= line && wrong <= end));
-      if (steps.length === 0 || steps.some(({ id }) => id === own)) throw new Refused(reason);
+      if (steps.length === 0 || steps.some(({ id }) => id === own)) throw new Error(reason);
       for (const { id, code } of steps) {
         script = script.remove(id);
         leftOut.push(withSingleSpaces(code));
@@ -85,11 +85,9 @@ export class Player {
 
   // Runs the whole script with its liveness phase, as the command line does. Leaves out steps that
   // can't run if the script was edited.
-  async finish(script: Script, isEdited: boolean): Promise<Played & { text: string }> {
+  finish(script: Script, isEdited: boolean): Promise<Played> {
     const options = { explain: true };
-    const played = await (isEdited ?
-      this.playWhatRuns(script, options) : this.play(script, options));
-    return { ...played, text: played.script.text };
+    return isEdited ? this.playWhatRuns(script, options) : this.play(script, options);
   }
 
   // Returns the run, or the lines of the steps that couldn't run.
@@ -106,9 +104,6 @@ export class Player {
     }
   }
 }
-
-// A step of the user can't run. The message says why.
-export class Refused extends Error {}
 
 // Returns the finding about a step that failed, which keeps all later steps from running.
 export function failedStep(report: Report): Finding | undefined {

@@ -2,8 +2,6 @@
 import { instanceOf } from '../engine/instance.js';
 import { moduleOf, type RunAnswer, type RunRequest } from './module.js';
 
-export type { Problem, RunAnswer, RunRequest } from './module.js';
-
 const longestRun = 10_000; // ms without an answer, after which the worker is stopped
 const longestOpening = 30_000; // the same for a trace, which may be much longer than a live run
 const longestOutdatedRun = 100; // the same if nobody waits for the answer anymore

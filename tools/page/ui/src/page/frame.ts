@@ -430,7 +430,7 @@ export class Frame implements WatchHost {
     // A lesson is saved as a lesson, and a recorded run as it was, unless another run is shown.
     const isOther = session?.isEdited || this.tour?.isAtTask;
     if (session && (isOther || (!this.tour && !opening.run)))
-      ({ text } = await (state.view === 'watch' ? session.save() : session.whole()));
+      text = (await (state.view === 'watch' ? session.save() : session.whole())).script.text;
     const name = opening.file.split('/').pop() || 'run.scenario';
     // With `must`, the command would try a range of seeds, and call the violation a success.
     text = Script.from(text).commentOut('must').text;

@@ -1,4 +1,5 @@
 // Writes this page again as a file that opens with another run.
+import { h } from '../drawing/dom.js';
 
 // Elements that hold data. They are the last ones of the page.
 const dataElements = ['module', 'story', 'trace'];
@@ -15,9 +16,7 @@ export function rememberPage(): void {
 
 // Returns the page with `hash` in place of a recorded run. It ignores the hash of its own URL.
 export function pageWith(hash: string): string {
-  const meta = document.createElement('meta');
-  meta.name = 'start';
-  meta.content = hash;
+  const meta = h('meta', { name: 'start', content: hash });
   const held = (id: string) => document.getElementById(id)?.textContent ?? '';
   const data = (id: string, text: string) =>
     `<script type="text/plain" id="${id}">${text}</script>\n`;

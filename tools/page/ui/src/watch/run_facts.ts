@@ -1,6 +1,6 @@
 // Everything that Watch derives once from each run: its sentences, its steps, and what went wrong.
 import type { Report } from '../engine/report.js';
-import { countUpTo } from '../engine/rows.js';
+import { countUpTo, lastUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Bar, Mark } from '../panels/time_bar.js';
 import type { Caption, Conflict, StepRow } from '../stage/facts.js';
@@ -45,7 +45,6 @@ export class RunFacts {
   // Returns the time of the next or previous change of the picture.
   timeBeside(time: number, direction: 1 | -1): number | undefined {
     const { times } = this;
-    return direction > 0 ? times[countUpTo(times, time)]
-      : times[countUpTo(times, Math.ceil(time) - 1) - 1] ?? 0;
+    return direction > 0 ? times[countUpTo(times, time)] : lastUpTo(times, Math.ceil(time) - 1);
   }
 }

@@ -4,7 +4,7 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import { messageTime } from '../../stage/pace.js';
-import { isRunning, leadersAt, reachesMajority } from './cluster.js';
+import { isAsking, isRunning, leadersAt, reachesMajority } from './cluster.js';
 
 // An election or an entry that is shown from one time to another.
 export interface Stretch {
@@ -78,8 +78,7 @@ function electionStretches(run: Run, held: number): Stretch[] {
 function candidateAt(run: Run, seq: Seq, shown: number): number {
   if (leadersAt(run, seq).some((node) => isRunning(run, node, seq) &&
     reachesMajority(run, node, seq))) return 0;
-  const asking = run.servers.filter((node) => isRunning(run, node, seq) &&
-    run.role(node, seq).endsWith('candidate'));
+  const asking = run.servers.filter((node) => isAsking(run, node, seq));
   const latest = Math.max(...asking.map((node) => run.value(node, 'term', seq)));
   const first = asking.filter((node) => run.value(node, 'term', seq) === latest);
   return first.includes(shown) ? shown : first[0] ?? 0;

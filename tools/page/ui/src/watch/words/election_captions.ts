@@ -72,10 +72,9 @@ function silenceWords(run: Run, node: number, seq: Seq): string {
   const own = run.eventsAt(node);
   const isOfLeader = (at: Seq) => run.kindName(at) === 'deliver' &&
     ['append_entries', 'install_snapshot', 'timeout_now'].includes(run.label(at));
-  let i = countUpTo(own, seq) - 1;
-  while (i >= 0 && !isOfLeader(own[i])) --i;
-  if (i < 0) return `${nameOf(node)} hasn’t heard from a leader`;
-  const silence = time[seq] - time[own[i]];
+  const heard = own.subarray(0, countUpTo(own, seq)).findLast(isOfLeader);
+  if (!heard) return `${nameOf(node)} hasn’t heard from a leader`;
+  const silence = time[seq] - time[heard];
   const when = silence < 1000 ? 'just now' : `${durationWords(silence - silence % 1000)} ago`;
   return `${nameOf(node)} last heard from a leader ${when}`;
 }

@@ -22,15 +22,12 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-// Doesn't use Intl.ListFormat, because loading its data delays the opening of the page.
-export function listed(parts: string[]): string {
-  if (parts.length <= 2) return parts.join(' and ');
-  return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
-}
-
-// Returns "n1, n2, and n3".
+// Returns "n1, n2, and n3". Doesn't use Intl.ListFormat, because loading its data delays the
+// opening of the page.
 export function nodeList(nodes: number[]): string {
-  return listed(nodes.map(nameOf));
+  const names = nodes.map(nameOf);
+  if (names.length <= 2) return names.join(' and ');
+  return `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
 }
 
 // Returns "three of five servers", or "two of three old and none of three new voters".

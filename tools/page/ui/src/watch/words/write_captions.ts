@@ -58,9 +58,8 @@ function answerBetween(run: Run, request: Seq, again: Seq): Seq {
   const { cause, node, op, peer } = run.trace.events;
   if (run.kindName(cause[again]) === 'deliver') return cause[again];
   const own = run.eventsAt(node[again]);
-  return own.subarray(countUpTo(own, request), countUpTo(own, again)).filter((seq) =>
-    run.kindName(seq) === 'deliver' && op[seq] === op[again] && peer[seq] === peer[request])
-    .at(-1) ?? 0;
+  return own.subarray(countUpTo(own, request), countUpTo(own, again)).findLast((seq) =>
+    run.kindName(seq) === 'deliver' && op[seq] === op[again] && peer[seq] === peer[request]) ?? 0;
 }
 
 // Says why an answer doesn't end the operation. The server's role may have changed by `now`.
