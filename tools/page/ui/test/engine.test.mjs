@@ -66,7 +66,8 @@ test('a server starts an election at its deadline, and a leader has none', async
     const { node, time } = run.trace.events;
     for (const seq of run.kinds.of('timer_fired')) {
       if (!run.servers.includes(node[seq])) continue; // a client
-      const { role, deadline } = run.server(node[seq], seq - 1);
+      const role = run.role(node[seq], seq - 1);
+      const deadline = run.value(node[seq], 'deadline', seq - 1);
       assert.equal(deadline, role === 'leader' ? 0 : time[seq], `event ${seq}`);
       elections += role === 'leader' ? 0 : 1;
     }

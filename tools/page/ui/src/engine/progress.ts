@@ -1,5 +1,6 @@
 // Finds a leader's match index and next index for each follower. The trace has the match index.
 // The next index follows from the messages that the leader sends, as in raft/core/progress.cpp.
+import { oncePer } from './once.js';
 import { countUpTo } from './rows.js';
 import type { Run } from './run.js';
 import type { Seq } from './trace.js';
@@ -20,7 +21,7 @@ interface Change extends Progress {
 type Histories = Map<number, { seqs: Seq[]; changes: Change[] }>;
 
 // A cache for each run, by the event of the leader's election.
-const known = new WeakMap<Run, Map<Seq, Histories>>();
+const cacheOf = oncePer((_: Run) => new Map<Seq, Histories>());
 
 // Returns each follower's match index and next index after `seq`. Returns [] if the server doesn't
 // lead then, or if its Raft doesn't report match indexes.
@@ -29,18 +30,11 @@ export function progressOf(run: Run, leader: number, seq: Seq): Progress[] {
   if (run.trace.header.raft && run.kinds.of('match').length === 0) return [];
   const election = run.leadership.election(leader, seq);
   if (election === 0) return [];
-  const byElection = known.get(run) ?? new Map<Seq, Histories>();
-  const histories = byElection.get(election) ?? historiesOf(run, leader, election);
-  known.set(run, byElection.set(election, histories));
+  const histories = cacheOf(run).get(election) ?? historiesOf(run, leader, election);
+  cacheOf(run).set(election, histories);
   const { members } = run.configurations.of(leader, seq);
   return [...histories].filter(([node]) => node !== leader && members.includes(node))
     .flatMap(([, { changes, seqs }]) => changes[countUpTo(seqs, seq) - 1] ?? []);
-}
-
-// Returns the running leader with the latest term, or 0.
-export function latestLeader(run: Run, seq: Seq): number {
-  return run.servers.filter((node) => run.isUp(node, seq) && run.role(node, seq) === 'leader')
-    .sort((x, y) => run.value(y, 'term', seq) - run.value(x, 'term', seq))[0] ?? 0;
 }
 
 // Returns how each follower's progress changed in the term that begins with `election`. Computing

@@ -34,7 +34,6 @@ export interface ServerState {
   committed: number;
   applied: number;
   snapshot: number; // the last index that its snapshot covers
-  deadline: number; // it starts an election then if it hears nothing (µs); 0: never, or unknown
 }
 
 export class Run {
@@ -177,6 +176,12 @@ export class Run {
       this.crashedLogs.lastCrash(node, seq) <= this.writer(node, 'up', seq);
   }
 
+  // Returns the servers that are up and believe that they lead, the latest term first.
+  leaders(seq: Seq): number[] {
+    return this.servers.filter((node) => this.isUp(node, seq) && this.role(node, seq) === 'leader')
+      .sort((x, y) => this.value(y, 'term', seq) - this.value(x, 'term', seq));
+  }
+
   server(node: number, seq: Seq): ServerState {
     const isUp = this.isUp(node, seq);
     const last = this.remains(node, seq)?.last ?? this.value(node, 'last', seq);
@@ -191,7 +196,6 @@ export class Run {
       committed: Math.min(last, this.value(node, 'committed', seq)),
       applied: Math.min(last, this.value(node, 'applied', seq)),
       snapshot: Math.min(last, this.trace.events.a[this.snapshotOf(node, seq)]),
-      deadline: this.value(node, 'deadline', seq),
     };
   }
 

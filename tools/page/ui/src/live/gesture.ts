@@ -2,7 +2,6 @@
 import { electionTimer, longestTimeout } from '../engine/election_timer.js';
 import { isolatedBy } from '../engine/faults.js';
 import { nameOf } from '../engine/names.js';
-import { latestLeader } from '../engine/progress.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 
@@ -70,7 +69,7 @@ function requestGestures(run: Run, node: number, seq: Seq): Gesture[] {
   const { isUp, isPaused, applied, snapshot } = run.server(node, seq);
   const { newVoters, members } = run.configurations.current(seq);
   const name = nameOf(node);
-  const leader = latestLeader(run, seq);
+  const [leader = 0] = run.leaders(seq);
   const isVoter = newVoters.includes(node);
   const list: Gesture[] = [];
   if (isUp && !isPaused && applied > snapshot) list.push(gesture('snapshot', 'S', {

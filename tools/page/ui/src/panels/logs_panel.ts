@@ -4,7 +4,7 @@ import { h, setClasses, setText } from '../drawing/dom.js';
 import { dark, light, termColor } from '../drawing/theme.js';
 import type { Entry } from '../engine/logs.js';
 import { nameOf } from '../engine/names.js';
-import { latestLeader, progressOf } from '../engine/progress.js';
+import { progressOf } from '../engine/progress.js';
 import type { EntryName } from '../engine/report.js';
 import type { ServerState } from '../engine/run.js';
 import { entryText, safetyOf } from '../stage/entry_text.js';
@@ -123,7 +123,7 @@ export class LogsPanel {
   // Marks the leader's match index and next index for each follower. The next index can be one
   // after the last column.
   private showProgress({ run, seq }: Moment, servers: number[], columns: number): void {
-    const leader = latestLeader(run, seq);
+    const [leader = 0] = run.leaders(seq);
     const followers = progressOf(run, leader, seq);
     setText(this.marks, followers.length > 0 ? `${nameOf(leader)}’s ┛ match and ↑ next index` : '');
     servers.forEach((server, i) => {

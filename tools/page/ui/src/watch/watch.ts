@@ -3,7 +3,6 @@
 import { formatCount, h } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
-import { latestLeader } from '../engine/progress.js';
 import type { Run } from '../engine/run.js';
 import { formatSeconds } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
@@ -348,7 +347,7 @@ export class Watch {
     gestures.spots.describe(moment);
     this.guide?.show();
     this.showSteps(moment, isPast, conflict !== undefined);
-    const leader = latestLeader(moment.run, moment.seq);
+    const [leader] = moment.run.leaders(moment.seq);
     this.transport.show({
       bar: facts.bar, theme: this.host.theme, position: playback.time, end: session.end,
       isPlaying: playback.isPlaying, speed: playback.clock.speed,

@@ -9,7 +9,7 @@ import { nameOf } from '../../engine/names.js';
 import type { Caption } from '../../stage/facts.js';
 import { messageTime } from '../../stage/pace.js';
 import { changeCaptions } from './change_captions.js';
-import { hasRunningMajority, isAsking, isRunning, leadersAt } from './cluster.js';
+import { hasRunningMajority, isAsking, isRunning } from './cluster.js';
 import { electionCaptions } from './election_captions.js';
 import { faultCaptions, situation } from './fault_captions.js';
 import { logCaptions } from './log_captions.js';
@@ -34,7 +34,7 @@ export function captionsOf(run: Run, violations: Caption[] = []): Caption[] {
 
 function startCaption(run: Run): Caption {
   const count = run.servers.length;
-  const [leader] = leadersAt(run, 1);
+  const [leader] = run.leaders(1);
   const text = leader !== undefined ? `${nameOf(leader)} leads.`
     : count === 1 ? 'One server starts.'
     : `${capitalized(countWord(count))} servers start, and none of them leads.`;
@@ -73,7 +73,7 @@ function stateWords(run: Run, seq: Seq): [string, string] | undefined {
   const special = situation(run, seq);
   if (special) return special;
   if (run.servers.some((node) => isAsking(run, node, seq))) return undefined;
-  const [leader] = leadersAt(run, seq).filter((node) => isRunning(run, node, seq));
+  const [leader] = run.leaders(seq).filter((node) => isRunning(run, node, seq));
   const configuration =
     leader ? run.configurations.of(leader, seq) : run.configurations.current(seq);
   const { isJoint, members } = configuration;

@@ -9,7 +9,7 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Center } from '../../stage/facts.js';
 import type { Moment } from '../../stage/moment.js';
 import { planCenter, type Stretch } from './center_plan.js';
-import { holdersOf, isRunning, leadersAt } from './cluster.js';
+import { holdersOf, isRunning } from './cluster.js';
 import { disksOf, effectOf } from './phrases.js';
 
 interface Plan {
@@ -41,7 +41,7 @@ function centerOf(run: Run, seq: number, stretch: Stretch | undefined): Center |
 }
 
 function idleCenter(run: Run, seq: number): Center {
-  const [leader] = leadersAt(run, seq).filter((node) => isRunning(run, node, seq));
+  const [leader] = run.leaders(seq).filter((node) => isRunning(run, node, seq));
   const term = Math.max(0, ...run.servers.map((node) => run.value(node, 'term', seq)));
   const title = leader !== undefined
     ? `Term ${run.value(leader, 'term', seq)}, ${nameOf(leader)} leads`

@@ -4,7 +4,7 @@ import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import { messageTime } from '../../stage/pace.js';
-import { isAsking, isRunning, leadersAt, reachesMajority } from './cluster.js';
+import { isAsking, isRunning, reachesMajority } from './cluster.js';
 
 // An election or an entry that is shown from one time to another.
 export interface Stretch {
@@ -76,7 +76,7 @@ function electionStretches(run: Run, held: number): Stretch[] {
 // Returns the server whose votes matter now, or 0 if a leader works or nobody asks for votes.
 // Prefers the one that is shown already.
 function candidateAt(run: Run, seq: Seq, shown: number): number {
-  if (leadersAt(run, seq).some((node) => isRunning(run, node, seq) &&
+  if (run.leaders(seq).some((node) => isRunning(run, node, seq) &&
     reachesMajority(run, node, seq))) return 0;
   const asking = run.servers.filter((node) => isAsking(run, node, seq));
   const latest = Math.max(...asking.map((node) => run.value(node, 'term', seq)));

@@ -26,13 +26,6 @@ export function isAsking(run: Run, node: number, seq: Seq): boolean {
   return isRunning(run, node, seq) && run.role(node, seq).endsWith('candidate');
 }
 
-// Returns the servers that are up and believe that they lead, the latest term first.
-export function leadersAt(run: Run, seq: Seq): number[] {
-  return run.servers
-    .filter((node) => run.isUp(node, seq) && run.role(node, seq) === 'leader')
-    .sort((a, b) => run.value(b, 'term', seq) - run.value(a, 'term', seq));
-}
-
 // Returns the other running members that `node` can talk with: messages pass in both directions.
 export function reachableFrom(run: Run, node: number, seq: Seq): number[] {
   return peersOf(run, node, seq).filter((other) =>

@@ -7,7 +7,7 @@ import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../../stage/facts.js';
 import { messageTime } from '../../stage/pace.js';
 import {
-  effectsAtOnce, isAsking as isAskingNow, isRunning, isUnhindered, leadersAt, passes, peersOf,
+  effectsAtOnce, isAsking as isAskingNow, isRunning, isUnhindered, passes, peersOf,
   reachableFrom, reachesMajority,
 } from './cluster.js';
 import { refusalsForOldLogs, refusalWords } from './entry_words.js';
@@ -39,7 +39,7 @@ function leaderCaptions(run: Run, seq: Seq): Caption[] {
 // Returns what to say while two servers believe that they lead, or undefined if at most one does,
 // or if the older one will hear of the newer one at once.
 export function rivalWords(run: Run, seq: Seq): [string, string] | undefined {
-  const [newest, ...older] = leadersAt(run, seq).filter((node) => isRunning(run, node, seq));
+  const [newest, ...older] = run.leaders(seq).filter((node) => isRunning(run, node, seq));
   const stale = older.filter((node) => !passes(run, newest, node, seq) &&
     run.value(node, 'term', seq) < run.value(newest, 'term', seq));
   if (stale.length === 0) return undefined;

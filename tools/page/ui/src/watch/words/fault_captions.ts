@@ -6,7 +6,7 @@ import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../../stage/facts.js';
 import {
-  effectsAtOnce, hasRunningMajority, isRunning, isUnhindered, leadersAt, passes, peersOf,
+  effectsAtOnce, hasRunningMajority, isRunning, isUnhindered, passes, peersOf,
   reachableFrom, reachesMajority,
 } from './cluster.js';
 import { rivalWords, strandedWords } from './election_captions.js';
@@ -60,7 +60,7 @@ function crashCaption(run: Run, group: Seq[]): Caption {
   const share = `${shareWords(configuration, running)} still ` +
     (among(running, configuration.voters).length === 1 ? 'runs' : 'run');
   const outlook = hasRunningMajority(run, last) ? '' : ', which is too few to commit safely';
-  const isLeader = group.length === 1 && leadersAt(run, first - 1)[0] === node[first];
+  const isLeader = group.length === 1 && run.leaders(first - 1)[0] === node[first];
   const who = isLeader ? `${nameOf(node[first])}, the leader,` : subject(run, group);
   const lost = group.length === 1 ? lostWords(run, first) : '';
   const style = run.label(first);
@@ -121,7 +121,7 @@ function restartCaption(run: Run, group: Seq[]): Caption {
 // Says that a server that just resumed missed the election of another leader.
 function rivalOf(run: Run, seq: Seq): string {
   const node = run.trace.events.node[seq];
-  const [newest] = leadersAt(run, seq);
+  const [newest] = run.leaders(seq);
   return run.role(node, seq) === 'leader' && newest !== node
     ? `It doesn’t know yet that ${nameOf(newest)} leads now.` : '';
 }
@@ -188,7 +188,7 @@ function groupWords(run: Run, { kind, nodes }: Fault, after: Seq): string {
 export function situation(run: Run, seq: Seq): [string, string] | undefined {
   const both = rivalWords(run, seq);
   if (both) return both;
-  const [leader] = leadersAt(run, seq).filter((node) => isRunning(run, node, seq));
+  const [leader] = run.leaders(seq).filter((node) => isRunning(run, node, seq));
   if (leader === undefined) return undefined;
   const near = reachableFrom(run, leader, seq);
   if (!reachesMajority(run, leader, seq)) return strandedWords(run, leader, seq, 'new entries');

@@ -8,9 +8,7 @@ import type { Run } from '../../engine/run.js';
 import type { Seq } from '../../engine/trace.js';
 import type { Caption } from '../../stage/facts.js';
 import { messageTime } from '../../stage/pace.js';
-import {
-  effectsAtOnce, holdersOf, leadersAt, peersOf, reachableFrom, reachesMajority,
-} from './cluster.js';
+import { effectsAtOnce, holdersOf, peersOf, reachableFrom, reachesMajority } from './cluster.js';
 import { rivalWords, strandedWords } from './election_captions.js';
 import { entryWords } from './entry_words.js';
 import { capitalized, countWord, deedOf, disksOf, effectOf, shown } from './phrases.js';
@@ -70,7 +68,7 @@ function reasonIn(run: Run, answer: Seq, now: Seq): string {
   if (run.hasOwnState) // any server may answer, so its role is no reason
     return `${nameOf(peer[answer])} ` +
       (isReplyTo(run, answer, 'unknown') ? 'has no result' : 'has refused');
-  const [led, leads] = [msg[answer], now].map((seq) => leadersAt(run, seq).includes(peer[answer]));
+  const [led, leads] = [msg[answer], now].map((seq) => run.leaders(seq).includes(peer[answer]));
   return `${nameOf(peer[answer])} ` +
     (led !== leads ? 'has refused' : leads ? 'can’t answer yet' : 'doesn’t lead');
 }
