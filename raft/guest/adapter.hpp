@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/guest/whitewater.h"
@@ -35,6 +36,9 @@ inline ByteView view_of(const ww_bytes& bytes) {
 
 // Returns true if the text can name an option, a value, an operation, or a sequence.
 bool is_word(const std::string& text);
+
+// The start of a line with which an adapter logs a fault that it has injected itself.
+inline constexpr std::string_view injected_fault_prefix = "injected fault: ";
 
 // A switch that an adapter declares.
 struct Option {

@@ -211,8 +211,8 @@ void Harness::add_later_functions() {
         if (line == nullptr || !ours.is_in_call || !admit({.bytes = std::strlen(line)}, context))
             return;
         context.note(line);
-        constexpr std::string_view prefix = "injected fault: ";
-        if (std::string_view(line).starts_with(prefix)) context.note_fault(line + prefix.size());
+        if (std::string_view(line).starts_with(injected_fault_prefix))
+            context.note_fault(line + injected_fault_prefix.size());
     });
     receive<&ww_harness::leave>([](ww_harness* harness) {
         perform(harness, "leave", {}, [](Guest& guest) {

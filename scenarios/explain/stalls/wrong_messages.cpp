@@ -2,6 +2,7 @@
 #include <map>
 #include <utility>
 
+#include "raft/guest/adapter.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
 #include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
@@ -29,7 +30,8 @@ class WrongMessageFinder {
         const auto kind = static_cast<MessageKind>(event.label);
         // An adapter logs the faults that it injects itself, such as an error of its store.
         if (event.kind == Kind::deliver && kind == append_entries &&
-            (!must_accept(event) || run_.index().text(event.seq).contains("injected fault: ")))
+            (!must_accept(event) ||
+             run_.index().text(event.seq).contains(raft::guest::injected_fault_prefix)))
             ++may_reject_[{event.node, event.peer}];
         const sim::Details details = run_.index().details(event.seq);
         // The remaining checks read a sent message's contents, which not every Raft reports.
