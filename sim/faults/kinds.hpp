@@ -43,6 +43,12 @@ constexpr bool is_power_loss(CrashStyle style) {
 }
 const char* name_of(CrashStyle style);
 
+// A fault without parameters. Each tag makes a type of its own.
+template <class Tag>
+struct PlainFault {
+    friend bool operator==(const PlainFault&, const PlainFault&) = default;
+};
+
 // -- Faults of machines -- The comments show how a scenario writes them.
 
 // The moment just before or after the machine's n-th I/O action from now on.
@@ -65,34 +71,22 @@ struct Crash {
 };
 
 // "restart A".
-struct Restart {
-    friend bool operator==(const Restart&, const Restart&) = default;
-};
+using Restart = PlainFault<struct RestartTag>;
 
 // "pause A": the process stops; messages and completed syncs wait for it.
-struct Pause {
-    friend bool operator==(const Pause&, const Pause&) = default;
-};
+using Pause = PlainFault<struct PauseTag>;
 
 // "resume A".
-struct Resume {
-    friend bool operator==(const Resume&, const Resume&) = default;
-};
+using Resume = PlainFault<struct ResumeTag>;
 
 // "wipe A": replaces the disk by an empty one. Only a Restart brings the server back.
-struct Wipe {
-    friend bool operator==(const Wipe&, const Wipe&) = default;
-};
+using Wipe = PlainFault<struct WipeTag>;
 
 // "backup A": copies the durable bytes of the disk.
-struct DiskBackup {
-    friend bool operator==(const DiskBackup&, const DiskBackup&) = default;
-};
+using DiskBackup = PlainFault<struct DiskBackupTag>;
 
 // "restore A": stops the machine, and replaces its disk by the latest backup.
-struct DiskRestore {
-    friend bool operator==(const DiskRestore&, const DiskRestore&) = default;
-};
+using DiskRestore = PlainFault<struct DiskRestoreTag>;
 
 // "disk A fails sync [once] [in "PATTERN"]".
 struct DiskFails {
@@ -106,9 +100,7 @@ struct DiskFails {
 };
 
 // "disk A full": no file can grow.
-struct DiskFull {
-    friend bool operator==(const DiskFull&, const DiskFull&) = default;
-};
+using DiskFull = PlainFault<struct DiskFullTag>;
 
 // "disk A slow by 50ms": each sync takes longer.
 struct DiskSlow {
@@ -137,9 +129,7 @@ struct DiskLoses {
 };
 
 // "disk A mends": the disk no longer fails and is neither full nor slow. Flipped bits stay.
-struct DiskMends {
-    friend bool operator==(const DiskMends&, const DiskMends&) = default;
-};
+using DiskMends = PlainFault<struct DiskMendsTag>;
 
 // "apply A slow by 50ms": each batch of committed entries waits before it is applied.
 struct ApplySlow {
@@ -154,9 +144,7 @@ struct ApplyFails {
 };
 
 // "apply A mends": the state machine is no longer slow, and doesn't fail.
-struct ApplyMends {
-    friend bool operator==(const ApplyMends&, const ApplyMends&) = default;
-};
+using ApplyMends = PlainFault<struct ApplyMendsTag>;
 
 // "clock A +200ms": the clock jumps forward or back.
 struct ClockStep {
@@ -171,14 +159,10 @@ struct ClockDrift {
 };
 
 // "clock A freezes".
-struct ClockFreeze {
-    friend bool operator==(const ClockFreeze&, const ClockFreeze&) = default;
-};
+using ClockFreeze = PlainFault<struct ClockFreezeTag>;
 
 // "clock A mends": ends drift and freeze, and keeps the offset.
-struct ClockMends {
-    friend bool operator==(const ClockMends&, const ClockMends&) = default;
-};
+using ClockMends = PlainFault<struct ClockMendsTag>;
 
 using MachineFault =
     std::variant<Crash, Restart, Pause, Resume, Wipe, DiskBackup, DiskRestore, DiskFails, DiskFull,
@@ -202,9 +186,7 @@ bool is_permanent(const MachineFault& fault);
 enum class Direction : std::uint8_t { one_way, both_ways };
 
 // "cut A -> B": no message arrives.
-struct Cut {
-    friend bool operator==(const Cut&, const Cut&) = default;
-};
+using Cut = PlainFault<struct CutTag>;
 
 // "slow A -> B by 50ms": every message takes longer.
 struct Slow {
