@@ -2,6 +2,7 @@
 #include "sim/trace/files/binary.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -14,88 +15,6 @@
 #include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
-
-// Assembles a binary trace from its chunks. It compresses each at once, so that memory holds only
-// the compressed file.
-class TracePacker {
-  public:
-    // The times are 0 if the chunk has no events.
-    struct Chunk {
-        ChunkRange range;
-        Time first_time;
-        Time last_time;
-        Bytes columns;
-    };
-    // REQUIRES: `chunk` follows the one added before.
-    void add(const Chunk& chunk);
-
-    // Returns the whole file. `head` is the content of its header.
-    Bytes file(const TraceHeader& head) const;
-
-  private:
-    Bytes chunks_;
-    std::vector<DirectoryEntry> directory_;  // offsets are relative to the first chunk
-};
-
-void TracePacker::add(const Chunk& chunk) {
-    const Bytes packed = deflated(chunk.columns);
-    DirectoryEntry entry;
-    entry.offset = chunks_.size();
-    entry.size = static_cast<std::uint32_t>(packed.size());
-    entry.columns = static_cast<std::uint32_t>(chunk.columns.size());
-    entry.checksum = crc32_of(packed);
-    entry.range = chunk.range;
-    entry.first_time = chunk.first_time;
-    entry.last_time = chunk.last_time;
-    directory_.push_back(entry);
-    chunks_.append_range(packed);
-}
-
-Bytes TracePacker::file(const TraceHeader& head) const {
-    const std::string header = header_json(head);
-    Bytes bytes(trace_magic.begin(), trace_magic.end());
-    bytes.reserve(trace_header_start + header.size() + chunks_.size() +
-                  directory_.size() * directory_entry_size + trace_tail_size);
-    Writer writer(bytes);
-    writer.u32(static_cast<std::uint32_t>(header.size()));
-    writer.u32(crc32_of(as_bytes(header)));
-    writer.raw(as_bytes(header));
-    const std::uint64_t first_chunk = bytes.size();
-    writer.raw(chunks_);
-
-    Bytes entries;
-    Writer entry_writer(entries);
-    for (DirectoryEntry entry : directory_) {
-        entry.offset += first_chunk;
-        write(entry_writer, entry);
-    }
-    writer.raw(entries);
-    writer.u32(static_cast<std::uint32_t>(directory_.size()));
-    writer.u32(crc32_of(entries));
-    writer.raw(as_bytes(trace_end_mark));
-    return bytes;
-}
-
-namespace {
-
-// Returns everything but the events and the findings.
-TraceHeader head_of(const Trace& trace) {
-    TraceHeader head;
-    head.trace.version = trace.version;
-    head.trace.raft = trace.raft;
-    head.trace.known = trace.known;
-    head.trace.fail_on = trace.fail_on;
-    head.trace.raft_flags = trace.raft_flags;
-    head.trace.scenario = trace.scenario;
-    head.trace.scenario_file = trace.scenario_file;
-    head.trace.seed = trace.seed;
-    head.trace.fingerprint = trace.fingerprint;
-    head.trace.verdict = trace.verdict;
-    head.trace.schema = trace.schema;
-    return head;
-}
-
-}  // namespace
 
 Bytes to_binary(const Trace& trace, std::uint64_t events_per_chunk) {
     CHECK(events_per_chunk >= 1 && events_per_chunk <= largest_chunk);
@@ -124,9 +43,7 @@ Bytes to_binary(const Trace& trace, std::uint64_t events_per_chunk) {
 // -- While the run goes on ------------------------------------------------------------------------
 
 BinaryRecording::BinaryRecording(std::uint64_t events_per_chunk, FieldState initial)
-    : events_per_chunk_(events_per_chunk),
-      state_(std::move(initial)),
-      packer_(std::make_unique<TracePacker>()) {
+    : events_per_chunk_(events_per_chunk), state_(std::move(initial)) {
     CHECK(events_per_chunk >= 1 && events_per_chunk <= largest_chunk);
     chunk_.begin(1);
 }
@@ -144,23 +61,52 @@ void BinaryRecording::on_fact(const Fact& fact) {
     chunk_.fact(fact);
 }
 
+// Compresses the current chunk at once, so that memory holds only the compressed file.
 void BinaryRecording::pack(const std::vector<TraceFinding>& findings) {
     Bytes columns = chunk_.columns();
     if (!findings.empty()) Writer(columns).blob(as_bytes(findings_json(findings, events_)));
-    packer_->add({chunk_.range(), chunk_.first_time(), chunk_.last_time(), std::move(columns)});
-    facts_ += chunk_.range().facts;
-    texts_ += chunk_.range().texts;
+    const Bytes packed = deflated(columns);
+    directory_.push_back({.offset = packed_chunks_.size(),
+                          .size = static_cast<std::uint32_t>(packed.size()),
+                          .columns = static_cast<std::uint32_t>(columns.size()),
+                          .checksum = crc32_of(packed),
+                          .range = chunk_.range(),
+                          .first_time = chunk_.first_time(),
+                          .last_time = chunk_.last_time()});
+    packed_chunks_.append_range(packed);
     chunk_.begin(events_ + 1);
 }
 
 Bytes BinaryRecording::file(const Trace& about) {
     if (chunk_.range().events > 0 || chunk_.range().facts > 0 || !about.findings.empty())
         pack(about.findings);
-    TraceHeader head = head_of(about);
-    head.events = events_;
-    head.facts = facts_;
-    head.texts = texts_;
-    return packer_->file(head);
+    TraceHeader counts{{}, events_};
+    for (const DirectoryEntry& entry : directory_) {
+        counts.facts += entry.range.facts;
+        counts.texts += entry.range.texts;
+    }
+    const std::string header = binary_header_json(about, counts);
+
+    Bytes bytes(trace_magic.begin(), trace_magic.end());
+    bytes.reserve(trace_header_start + header.size() + packed_chunks_.size() +
+                  directory_.size() * directory_entry_size + trace_tail_size);
+    Writer writer(bytes);
+    writer.u32(static_cast<std::uint32_t>(header.size()));
+    writer.u32(crc32_of(as_bytes(header)));
+    writer.raw(as_bytes(header));
+    const std::uint64_t first_chunk = bytes.size();
+    writer.raw(packed_chunks_);
+
+    const std::size_t first_entry = bytes.size();
+    for (DirectoryEntry entry : directory_) {
+        entry.offset += first_chunk;
+        write(writer, entry);
+    }
+    const std::uint32_t checksum = crc32_of(ByteView(bytes).subspan(first_entry));
+    writer.u32(static_cast<std::uint32_t>(directory_.size()));
+    writer.u32(checksum);
+    writer.raw(as_bytes(trace_end_mark));
+    return bytes;
 }
 
 // Reads a binary trace and finds all damage.
@@ -223,9 +169,7 @@ class BinaryReader final : public TraceParts {
         trace.facts.clear();
     }
 
-    Diagnostic error(const std::string& message) const {
-        return {Place{file_, 0, 0, 1}, message, {}};
-    }
+    Diagnostic error(const std::string& message) const { return about(file_, message); }
 
     Problem magic() const {
         const std::string_view text = as_text(bytes_);

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
@@ -13,7 +13,7 @@
 
 namespace whitewater::sim {
 
-class TracePacker;
+struct DirectoryEntry;
 
 inline constexpr std::uint64_t largest_chunk = 65'536;  // events
 
@@ -30,6 +30,7 @@ class BinaryRecording : public Sink {
     explicit BinaryRecording(std::uint64_t events_per_chunk = largest_chunk,
                              FieldState initial = {});
     ~BinaryRecording() override;
+    BinaryRecording(const BinaryRecording&) = delete;
 
     // REQUIRES: the records and facts violate no invariant of a trace (invariants.hpp).
     void on_record(const Record& record, std::string_view text) override;
@@ -52,10 +53,9 @@ class BinaryRecording : public Sink {
     std::uint64_t events_per_chunk_;
     FieldState state_;
     ChunkEncoder chunk_{state_};  // the current chunk
-    std::unique_ptr<TracePacker> packer_;
+    Bytes packed_chunks_;
+    std::vector<DirectoryEntry> directory_;  // offsets are relative to the first chunk
     std::uint64_t events_ = 0;
-    std::uint64_t facts_ = 0;  // in packed chunks
-    std::uint64_t texts_ = 0;  // in packed chunks
 };
 
 // Reads a binary trace; from_binary(to_binary(trace)) equals `trace` in every field. Errors say

@@ -40,16 +40,15 @@ bool is_unknown_file(ByteView bytes) {
 }
 
 Result<Trace> read_trace(ByteView bytes, const std::string& file) {
-    const Place place{file, 0, 0, 1};
     const std::string_view text = content_of(bytes);
-    if (text.empty()) return Diagnostic{place, "the file is empty: it holds no trace", {}};
+    if (text.empty()) return about(file, "the file is empty: it holds no trace");
     if (is_binary_trace(bytes)) return from_binary(bytes, file);
     if (jsonl_start.starts_with(text))
         return Diagnostic{{file, 1, 0, 1}, "the trace is cut off in the middle of its header", {}};
     if (text.starts_with("{")) return from_jsonl(as_text(bytes), file);
     std::string message = "this is not a trace of Whitewater";
     if (const std::string hint = resemblance(text); !hint.empty()) message += ": " + hint;
-    return Diagnostic{place, message, {}};
+    return about(file, message);
 }
 
 }  // namespace whitewater::sim

@@ -235,7 +235,8 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
 }
 
 // Takes only the numbers of events, facts, and texts from `counts`.
-std::string header_of(const Trace& trace, const TraceHeader& counts) {
+std::string header_of(const Trace& trace, const TraceHeader& counts,
+                      const std::vector<TraceFinding>& findings) {
     std::string out = fmt::format("{{\"format\":\"{}\",\"version\":{},\"whitewater\":", format_name,
                                   trace_format_version);
     append_string(out, trace.version);
@@ -254,8 +255,7 @@ std::string header_of(const Trace& trace, const TraceHeader& counts) {
     append_hex(out, trace.fingerprint);
     out += ",\"verdict\":";
     append_string(out, trace.verdict);
-    if (!trace.findings.empty())
-        out += ",\"findings\":" + findings_json(trace.findings, counts.events);
+    if (!findings.empty()) out += ",\"findings\":" + findings_json(findings, counts.events);
     out += fmt::format(",\"events\":{},\"facts\":{},\"texts\":{},\"scenario\":", counts.events,
                        counts.facts, counts.texts);
     append_string(out, trace.scenario);
@@ -268,11 +268,16 @@ std::string header_of(const Trace& trace, const TraceHeader& counts) {
 }  // namespace
 
 std::string header_json(const Trace& trace) {
-    return header_of(trace, {{}, trace.records.size(), trace.facts.size(), trace.texts.size()});
+    const TraceHeader counts{{}, trace.records.size(), trace.facts.size(), trace.texts.size()};
+    return header_of(trace, counts, trace.findings);
 }
 
 std::string header_json(const TraceHeader& head) {
-    return header_of(head.trace, head);
+    return header_of(head.trace, head, head.trace.findings);
+}
+
+std::string binary_header_json(const Trace& trace, const TraceHeader& counts) {
+    return header_of(trace, counts, {});
 }
 
 std::string findings_json(std::vector<TraceFinding> findings, Seq last) {

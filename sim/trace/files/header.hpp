@@ -40,6 +40,10 @@ struct TraceHeader {
 std::string header_json(const Trace& trace);
 std::string header_json(const TraceHeader& head);
 
+// Does the same without the findings, which a binary trace has in its last chunk. Takes only the
+// numbers of events, facts, and texts from `counts`.
+std::string binary_header_json(const Trace& trace, const TraceHeader& counts);
+
 // Convert the findings up to event `last` to a JSON list and back. The binary form has it in its
 // last chunk, where the sentences take little space beside those of the violations. Returns nullopt
 // if it is malformed.

@@ -147,10 +147,6 @@ bool is_within(const TraceFinding& finding, Seq last) {
     return finding.event <= last && std::ranges::none_of(finding.events, is_missing);
 }
 
-std::optional<std::string> violated_in_file(const Trace& trace) {
-    return violated_in_part(trace, {});
-}
-
 std::optional<std::string> violated_in_part(const Trace& trace, const EarlierParts& earlier) {
     const Seq last = earlier.events + trace.records.size();
     for (const TraceFinding& finding : trace.findings)

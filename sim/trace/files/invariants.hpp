@@ -25,6 +25,5 @@ std::optional<std::string> violated_invariant(const Trace& trace);
 // A program may cut off the end of a trace without knowing of details and findings. Writers then
 // leave out those of the missing events. So in a file, each finding is within the events, too.
 bool is_within(const TraceFinding& finding, Seq last);
-std::optional<std::string> violated_in_file(const Trace& trace);
 
 }  // namespace whitewater::sim

@@ -11,6 +11,7 @@
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_line.hpp"
 #include "sim/trace/files/json_text.hpp"
+#include "sim/trace/files/parts.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 
@@ -412,7 +413,7 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
             return error(
                 fmt::format("the header says {} {}, but the file ends after {}: it is cut off",
                             claimed, what, found));
-    if (const auto broken = violated_in_file(trace)) return about(file, *broken);
+    if (const auto broken = violated_in_part(trace, {})) return about(file, *broken);
     if (claims.format < trace_format_version) upgrade(trace);
     return trace;
 }

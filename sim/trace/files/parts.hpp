@@ -41,7 +41,7 @@ struct EarlierParts {
 };
 
 // Returns a description of an invariant of traces that the last part breaks, or nullopt. It checks
-// the same as violated_in_file().
+// the same as violated_invariant(), and that each finding is within the events so far.
 std::optional<std::string> violated_in_part(const Trace& trace, const EarlierParts& earlier);
 
 }  // namespace whitewater::sim

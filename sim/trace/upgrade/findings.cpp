@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/script.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
@@ -73,10 +74,7 @@ void add_once(std::vector<Item>& items, Item item) {
 
 // Reads the servers and entries that the sentence names, in their order.
 void read_involved(TraceFinding& finding) {
-    std::string_view rest = finding.sentence;
-    while (!rest.empty()) {
-        const std::string_view word = rest.substr(0, rest.find_first_of(" ,.:;'()"));
-        rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+    for (const std::string_view word : parts_between(finding.sentence, " ,.:;'()")) {
         const NodeId id = address_named(word).value_or(nobody);
         if (is_node(id)) add_once(finding.servers, id);
         if (const auto entry = entry_in(word)) add_once(finding.entries, *entry);
