@@ -77,10 +77,7 @@ std::string wrapped(std::string_view text, std::size_t width, std::size_t indent
 }
 
 std::string without_first_comment(std::string_view scenario) {
-    while (scenario.starts_with('#') || scenario.starts_with('\n')) {
-        const std::size_t line_end = std::min(scenario.find('\n'), scenario.size() - 1);
-        scenario.remove_prefix(line_end + 1);
-    }
+    while (scenario.starts_with('#') || scenario.starts_with('\n')) take_line(scenario);
     return std::string(scenario);
 }
 

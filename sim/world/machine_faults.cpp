@@ -16,6 +16,10 @@ std::vector<Range<std::uint64_t>> rot_offsets(const Host& host, DiskRots::Area a
     return target->second.offsets(host.disk.durable(file), host.disk.begin(file));
 }
 
+bool fills_disk(const DiskFault& active) {
+    return std::holds_alternative<DiskFull>(active.fault);
+}
+
 }  // namespace
 
 bool World::State::would_affect(const Host& host, const MachineFault& fault) const {
@@ -162,7 +166,7 @@ struct World::State::MachineEffect {
         if (!host.is_up || host.stop != 0) return;
         if (host.is_paused) s.resume(host);
         host.stop = s.cause;
-        const InCall call(s.running, host);
+        const InCall call(s.running, &host);
         if (host.process->shut_down()) return;
         s.halt(host);
         host.has_stopped_cleanly = false;
@@ -247,19 +251,14 @@ bool SimulatedMachine::reboots_for(StateMachineCall call) {
     if (fail(host, DiskFails::Operation::write)) return 0;
     const std::uint64_t room = std::max(host.disk.size(file), offset) - offset;
     if (size <= room) return std::nullopt;
-    for (const DiskFault& each : host.disk_faults) {
-        if (!std::holds_alternative<DiskFull>(each.fault)) continue;
-        note_disk_error(host, each.ordinal);
-        return static_cast<std::size_t>(room);
-    }
-    return std::nullopt;
+    const auto full = std::ranges::find_if(host.disk_faults, fills_disk);
+    if (full == host.disk_faults.end()) return std::nullopt;
+    note_disk_error(host, full->ordinal);
+    return static_cast<std::size_t>(room);
 }
 
 bool SimulatedMachine::is_disk_full() const {
-    const std::vector<DiskFault>& faults = host_.disk_faults;
-    return std::ranges::any_of(faults, [](const DiskFault& active) {
-        return std::holds_alternative<DiskFull>(active.fault);
-    });
+    return std::ranges::any_of(host_.disk_faults, fills_disk);
 }
 
 [[gnu::noinline]] bool World::State::fail(Host& host, DiskFails::Operation operation) {

@@ -68,7 +68,7 @@ void World::State::first_boot(Host& host, std::span<const Bytes> files) {
 
 void World::call_process(NodeId id, const std::function<void()>& act) {
     {
-        const InCall call(state_->running, state_->host(id));
+        const InCall call(state_->running, &state_->host(id));
         act();
     }
     state_->destroy_crashed();
@@ -273,7 +273,7 @@ void World::State::deliver(const Event& event) {
                     .b = packet.copy});
     {
         const ByteView bytes = packet.bytes;  // stays valid when the slab grows
-        const InCall call(running, *host);
+        const InCall call(running, host);
         host->process->receive(from, bytes);
     }
     free_packet(event.slot);
@@ -295,7 +295,7 @@ void World::State::deliver(const Event& event) {
                     .node = event.machine(),
                     .a = bytes,
                     .b = sync.ticket});
-    const InCall call(running, host);
+    const InCall call(running, &host);
     host.process->synced(sync.file, sync.ticket,
                          has_failed ? SyncResult::failed : SyncResult::durable);
 }
@@ -311,7 +311,7 @@ void World::State::deliver(const Event& event) {
     timer.due = Time::never();
     cause = timer.armed_by;
     cause = record({.kind = Kind::timer_fired, .node = event.machine()});
-    const InCall call(running, host);
+    const InCall call(running, &host);
     host.process->timer_fired();
 }
 

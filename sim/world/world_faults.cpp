@@ -13,13 +13,6 @@ void name_crash_style(Fault& fault, CrashStyle by_default) {
     if (crash != nullptr && !crash->style) crash->style = by_default;
 }
 
-bool keeps_a_machine_down(const World::State& world, std::uint64_t ordinal,
-                          const ActiveFault& fault) {
-    for (const NodeId id : fault.nodes)
-        if (world.host(id).crashed_by == ordinal) return true;
-    return false;
-}
-
 }  // namespace
 
 // Applies a fault and counts how often it acted.
@@ -78,11 +71,9 @@ std::uint64_t World::State::inject(Fault fault, std::optional<Duration> duration
     // The event of a permanent fault tells readers of the trace which disks are lost.
     auto* hit = std::get_if<OnMachines>(&fault);
     if (hit != nullptr && world.costs_disk(hit->fault)) {
-        NodeSet affected;
-        for (const NodeId id : (hit->nodes & machines))
-            if (would_affect(host(id), hit->fault)) affected.insert(id);
-        if (affected.is_empty()) return ordinal;
-        hit->nodes = affected;
+        const auto is_affected = [&](NodeId id) { return would_affect(host(id), hit->fault); };
+        hit->nodes = (hit->nodes & machines).where(is_affected);
+        if (hit->nodes.is_empty()) return ordinal;
     }
     const Seq source = cause;
     const Seq on =
@@ -218,7 +209,8 @@ void World::State::heal_everything() {
     for (auto at = active_faults.begin(); at != active_faults.end();) {
         ActiveFault& fault = at->second;
         fault.will_be_undone = false;
-        if (keeps_a_machine_down(*this, at->first, fault)) {
+        const auto is_kept_down = [&](NodeId id) { return host(id).crashed_by == at->first; };
+        if (fault.nodes.any_of(is_kept_down)) {
             ++at;
         } else {
             record_off(at->first, fault);

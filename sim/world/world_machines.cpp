@@ -25,7 +25,7 @@ void World::State::boot(Host& host) {
     host.awaits_repair = false;
     if (host.files) host.files->at_start = host.files->record.files();
     const CausedBy booting(cause, record({.kind = Kind::boot, .node = id, .a = host.incarnation}));
-    const InCall call(running, host);
+    const InCall call(running, &host);
     std::unique_ptr<Process> process = host.program(host.machine);
     if (!host.is_up)
         return crashed.push_back(std::move(process));  // its constructor ran into a pending crash

@@ -380,28 +380,20 @@ struct World::State : Timeline {
     Seq first_posix_loss = 0;
 };
 
-// Sets the cause of recorded events during its lifetime.
-class CausedBy {
+// Gives a variable another value during its lifetime.
+template <class T>
+class ScopedValue {
   public:
-    CausedBy(Seq& current, Seq cause) : current_(current), before_(current) { current_ = cause; }
-    ~CausedBy() { current_ = before_; }
-    CausedBy(const CausedBy&) = delete;
+    ScopedValue(T& current, T value) : current_(current), before_(current) { current_ = value; }
+    ~ScopedValue() { current_ = before_; }
+    ScopedValue(const ScopedValue&) = delete;
 
   private:
-    Seq& current_;
-    Seq before_;
+    T& current_;
+    T before_;
 };
 
-// Marks a machine as running a call during its lifetime.
-class InCall {
-  public:
-    InCall(Host*& running, Host& host) : running_(running), before_(running) { running_ = &host; }
-    ~InCall() { running_ = before_; }
-    InCall(const InCall&) = delete;
-
-  private:
-    Host*& running_;
-    Host* before_;
-};
+using CausedBy = ScopedValue<Seq>;  // sets the cause of recorded events
+using InCall = ScopedValue<Host*>;  // marks a machine as running a call
 
 }  // namespace whitewater::sim

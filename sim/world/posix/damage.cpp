@@ -40,8 +40,7 @@ std::vector<FileTree::PathEntry> files_matching(const FileTree& files,
                    return matches_pattern(entry.path, pattern);
                });
     });
-    std::ranges::stable_sort(found,
-                             [](const auto& a, const auto& b) { return a.number < b.number; });
+    std::ranges::stable_sort(found, {}, &FileTree::PathEntry::number);
     return found;
 }
 

@@ -165,7 +165,7 @@ void World::State::change_file(Host& host, const FileChange& change) {
         host.files->record.end_sync(covered);
         host.files->history.end_sync(covered.file, {covered.begun, cause});
     }
-    const InCall call(running, host);
+    const InCall call(running, &host);
     host.process->synced(0, sync.ticket, has_failed ? SyncResult::failed : SyncResult::durable);
 }
 

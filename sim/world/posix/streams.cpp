@@ -97,7 +97,7 @@ void Streams::stall(std::uint32_t slot, DropCause why) {
         if (sender.holds_back()) return stall(event.slot, flow->loss);  // it can't hear yet
         fail(*flow);
         world_.cause = world_.recorder.last();
-        const InCall call(world_.running, sender);
+        const InCall call(world_.running, &sender);
         return sender.process->stream_failed(
             to, {.id = flow->key.stream, .has_timed_out = !flow->is_reset});
     }
