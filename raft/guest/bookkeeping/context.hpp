@@ -112,7 +112,7 @@ struct RunMemory {
         return std::any_cast<RunMemory>(memo);
     }
 
-    std::map<EntryId, Prefix> applied_prefixes;        // see OwnSnapshots
+    std::map<EntryId, Prefix> applied_prefixes;        // see OwnState
     std::set<EntryId> successors_of_snapshots;         // see Disk
     std::array<MonotonicClock, max_nodes + 1> clocks;  // by server
     std::vector<Overtaking> overtakings;               // see SeparateFiles

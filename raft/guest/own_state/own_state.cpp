@@ -22,6 +22,10 @@ void record_output(RecordedCall& call, std::variant<OwnAnswer, SequenceItem> sai
 
 }  // namespace
 
+OwnState::OwnState(Context& context) : Applier(context), memory_(RunMemory::find(context.machine)) {
+    CHECK(memory_ != nullptr, "a guest with its own state runs only in a simulated cluster");
+}
+
 // A guest with its own state machine shows us no commands, so only its status tells how far it has
 // applied.
 Index OwnState::skip_non_commands(const Log& log, Index end) const {
@@ -29,8 +33,11 @@ Index OwnState::skip_non_commands(const Log& log, Index end) const {
     return std::max(applied(), std::min({end, log.last().index, reported_applied()}));
 }
 
+// Records the log's hash and configuration at the applied entry, for later snapshots.
 EntryKind OwnState::pass(const Log& /*log*/) {
-    snapshots_.note_applied(applied());
+    const Disk& disk = context().disk;
+    memory_->applied_prefixes[disk.log().id_at(applied())] = {disk.log().hash_at(applied()),
+                                                              disk.configured_at(applied())};
     return EntryKind::noop;
 }
 
@@ -43,11 +50,36 @@ void OwnState::follow_status(Index said) {
     Applier::follow_status(said);
 }
 
-// The server may have applied the snapshot's entries in this call, so no status has shown that yet.
+// Turns a guest's own snapshot into one that the checkers can read: an empty state of our own state
+// machine, sealed with the hash of the log up to its last entry. The guest's bytes travel in the
+// metadata. The result is valid until the next call. Throws ConsensusFailure if no server has
+// applied that entry, because then no such state can exist.
 ww_snapshot OwnState::for_disk(const ww_snapshot& snapshot) {
-    const Index end{snapshot.index};
-    if (end > applied() && context().disk.log().matches({{snapshot.term}, end})) follow_status(end);
-    return snapshots_.wrapped(snapshot);
+    const EntryId last{{snapshot.term}, {snapshot.index}};
+    // The server may have applied the entries in this call, so no status has shown that yet.
+    if (last.index > applied() && context().disk.log().matches(last)) follow_status(last.index);
+
+    const auto found = memory_->applied_prefixes.find(last);
+    if (found == memory_->applied_prefixes.end())
+        throw ConsensusFailure{
+            "impossible snapshot",
+            fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",
+                        snapshot.index, last.term),
+            "", "wrong_state"};
+    const StateMachine::State empty = context().machine->state_after(std::nullopt, {});
+    sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},
+                                Log(last, found->second.log_hash), found->second.configured);
+
+    metadata_.clear();
+    // for_server() reads the two parts in this order.
+    for (const ww_bytes& part : {snapshot.state, snapshot.metadata})
+        Writer(metadata_).blob(view_of(part));
+    return {snapshot.index, snapshot.term, bytes_of(sealed_.bytes()), bytes_of(metadata_)};
+}
+
+ww_snapshot OwnState::for_server(const ww_snapshot& saved) const {
+    Reader parts(view_of(saved.metadata));
+    return {saved.index, saved.term, bytes_of(parts.blob()), bytes_of(parts.blob())};
 }
 
 void record_answer(Context& context, const ww_answer& given) {
@@ -75,46 +107,6 @@ void record_observation(Context& context, const ww_observation& given) {
                                              printable(utf8_prefix(data, longest_shown)) +
                                                  (data.size() > longest_shown ? "..." : ""),
                                              given.subscriber, given.from, given.is_progress != 0});
-}
-
-// Converts a guest's own snapshots to the form that our disk and checkers need, and back.
-
-OwnSnapshots::OwnSnapshots(const StateMachine& machine, const Disk& disk)
-    : machine_(machine), disk_(disk), memory_(RunMemory::find(&machine)) {
-    CHECK(memory_ != nullptr, "a guest with its own state runs only in a simulated cluster");
-}
-
-void OwnSnapshots::note_applied(Index index) {
-    memory_->applied_prefixes[disk_.log().id_at(index)] = {disk_.log().hash_at(index),
-                                                           disk_.configured_at(index)};
-}
-
-// Turns a guest's own snapshot into one that the checkers can read: an empty state of our own state
-// machine, sealed with the hash of the log up to its last entry. The guest's bytes travel in the
-// metadata. Throws if no server has applied that entry, because then no such state can exist.
-ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
-    const EntryId last{{own.term}, {own.index}};
-    const auto found = memory_->applied_prefixes.find(last);
-    if (found == memory_->applied_prefixes.end())
-        throw ConsensusFailure{
-            "impossible snapshot",
-            fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",
-                        own.index, Term{own.term}),
-            "", "wrong_state"};
-    const StateMachine::State empty = machine_.state_after(std::nullopt, {});
-    sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},
-                                Log(last, found->second.log_hash), found->second.configured);
-    metadata_.clear();
-    // unwrapped() reads the two parts in this order.
-    for (const ww_bytes& part : {own.state, own.metadata}) Writer(metadata_).blob(view_of(part));
-    return {own.index, own.term, bytes_of(sealed_.bytes()), bytes_of(metadata_)};
-}
-
-ww_snapshot OwnSnapshots::unwrapped(ww_snapshot saved) {
-    Reader parts(view_of(saved.metadata));
-    saved.state = bytes_of(parts.blob());
-    saved.metadata = bytes_of(parts.blob());
-    return saved;
 }
 
 // Reports the status of a guest whose log we can't see to the checkers.

@@ -6,51 +6,32 @@
 
 namespace whitewater::raft::guest {
 
+// Follows a guest that has its own state machine. Ours stays empty, but applies the same entries
+// and snapshots as no-ops. So the checkers still see whether the server applies only what is
+// committed.
+//
 // Our own snapshots carry the hash and the configuration of the log that they replace, for the
 // checkers. A guest's own bytes don't, so the servers of a run note that for each entry that one of
 // them applies. On the disk, the snapshot then holds our empty store, and the guest's bytes are in
 // its metadata.
-class OwnSnapshots {
-  public:
-    // Both arguments must outlive this object.
-    OwnSnapshots(const StateMachine& machine, const Disk& disk);
-
-    // Records the log's hash and configuration at `index`, for later snapshots.
-    // REQUIRES: the log has this index.
-    void note_applied(Index index);
-    // Returns the guest's snapshot in our disk's form, valid until the next call. Throws
-    // ConsensusFailure if no server has applied its last entry.
-    ww_snapshot wrapped(const ww_snapshot& own);
-    static ww_snapshot unwrapped(ww_snapshot saved);
-
-  private:
-    const StateMachine& machine_;
-    const Disk& disk_;
-    RunMemory* memory_;
-    Snapshot sealed_;
-    Bytes metadata_;
-};
-
-// Follows a guest that has its own state machine. Ours stays empty, but applies the same entries
-// and snapshots as no-ops. So the checkers still see whether the server applies only what is
-// committed.
 class OwnState final : public Applier {
   public:
     // REQUIRES: the context has a machine.
-    explicit OwnState(Context& context)
-        : Applier(context), snapshots_(*context.machine, context.disk) {}
+    explicit OwnState(Context& context);
 
     Index skip_non_commands(const Log& log, Index end) const override;
     void follow_status(Index said) override;
     ww_snapshot for_disk(const ww_snapshot& snapshot) override;
-    ww_snapshot for_server(const ww_snapshot& saved) const override {
-        return OwnSnapshots::unwrapped(saved);
-    }
+    ww_snapshot for_server(const ww_snapshot& saved) const override;
 
   private:
     EntryKind pass(const Log& log) override;
 
-    OwnSnapshots snapshots_;
+    RunMemory* memory_;
+
+    // These hold the bytes of the latest result of for_disk().
+    Snapshot sealed_;
+    Bytes metadata_;
 };
 
 // These record the actions answer() and observe() of whitewater.h.
