@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <span>
 #include <utility>
 
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -16,17 +16,12 @@ namespace {
 
 // Returns the index that WW_COMMITTED_KEY holds; 0 without that key, and nullopt if it is no
 // number.
-std::optional<Index> saved_commit_index(const DiskContents& contents) {
+std::optional<std::uint64_t> saved_commit_index(const DiskContents& contents) {
     const ListedSave saved = contents.as_one_save();
-    Index index;
-    for (const ww_key& pair : saved.keys) {
-        if (as_text(view_of(pair.key)) != WW_COMMITTED_KEY) continue;
-        const std::string_view digits = as_text(view_of(pair.value));
-        const char* end = digits.data() + digits.size();
-        const auto parsed = std::from_chars(digits.data(), end, index.value);
-        if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
-    }
-    return index;
+    for (const ww_key& pair : saved.keys)
+        if (as_text(view_of(pair.key)) == WW_COMMITTED_KEY)
+            return whole_number<std::uint64_t>(as_text(view_of(pair.value)));
+    return 0;
 }
 
 }  // namespace
@@ -48,12 +43,12 @@ void Context::report_recovery() {
     const Log& log = disk.log();
     observer.recovered(disk.hard_state(), log);
     if (!is_forcing_tool()) return;
-    const std::optional<Index> saved = saved_commit_index(disk.contents());
+    const std::optional<std::uint64_t> saved = saved_commit_index(disk.contents());
     if (!saved)
         fail("adapter", "bad_argument", "WW_COMMITTED_KEY must hold an index in decimal digits");
     Observation commit;
     commit.kind = ObservationKind::commit_advanced;
-    commit.entry.index = std::clamp(saved.value_or(Index{}), log.base().index, log.last().index);
+    commit.entry.index = std::clamp(Index{saved.value_or(0)}, log.base().index, log.last().index);
     observer.wrote(commit);
 }
 

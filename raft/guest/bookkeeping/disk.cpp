@@ -46,14 +46,9 @@ void Disk::write_first_entry(const ww_entry& entry, Effects& effects) {
     first.entries = &entry;
     first.entry_count = 1;
     std::vector<Observation> ignored;
-    save(first, effects, ignored);
-}
-
-Token Disk::save(const ww_save& save, Effects& effects, std::vector<Observation>& seen) {
     Bytes room;
-    const DiskFiles::Write changed = change(save, room, seen);
-    write(changed, room, effects);
-    return changed.token;
+    const DiskFiles::Write write = change(first, room, ignored);
+    files_.write(write, room, effects);
 }
 
 DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Observation>& seen) {

@@ -43,21 +43,12 @@ class Disk {
     DiskFiles::Write change(const ww_save& save, Bytes& room, std::vector<Observation>& seen);
     // Does the same, but encodes nothing, so `persisting` has no token.
     void apply(const ww_save& save, std::vector<Observation>& seen);
-    // Begins to write a change. REQUIRES: all earlier ones have begun.
-    void write(const DiskFiles::Write& write, ByteView room, Effects& effects) {
-        files_.write(write, room, effects);
-    }
-    // Does both, and returns the token.
-    Token save(const ww_save& save, Effects& effects, std::vector<Observation>& seen);
 
     // Returns the contents to `durable`, but keeps the term and the vote. log() follows only with
     // the next save, which may repeat the entries. Returns the first index at which it differs.
     Index take_back(const DiskContents& durable);
 
     DiskFiles& files() { return files_; }
-    // Records that a sync has ended.
-    void synced(const Synced& sync, Effects& effects) { files_.synced(sync, effects); }
-    Token durable() const { return files_.durable(); }
 
     const DiskContents& contents() const { return contents_; }
     const Snapshot& snapshot() const { return contents_.snapshot(); }

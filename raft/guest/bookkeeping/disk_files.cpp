@@ -75,9 +75,9 @@ DiskFiles::Write DiskFiles::prepare_record(const ww_save& save, Token token, Byt
     write.fits_meta = !has_gone_back_ && save.first_index == 0 && save.compact_index == 0 &&
                       save.key_count == 0 && save.snapshot.index == 0;
     encode_record(save, scratch_);
-    write.record.begin = static_cast<std::uint32_t>(room.size());
+    const std::size_t begin = room.size();
     encode(Entry{{}, EntryKind::command, scratch_}, room);
-    write.record.end = static_cast<std::uint32_t>(room.size());
+    write.record = range_from(begin, room);
     return write;
 }
 

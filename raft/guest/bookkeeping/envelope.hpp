@@ -80,11 +80,7 @@ class OrderedLinks {
     }
 
   private:
-    struct Newest {
-        std::uint64_t incarnation = 0;
-        std::uint64_t number = 0;
-        friend auto operator<=>(const Newest&, const Newest&) = default;
-    };
+    using Newest = std::pair<std::uint64_t, std::uint64_t>;  // an incarnation, and a number
     std::array<Newest, max_nodes + 1> newest_{};
 };
 

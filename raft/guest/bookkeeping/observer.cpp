@@ -241,15 +241,12 @@ void Observer::votes(const ww_status& status) {
     }
 }
 
-bool Observer::uses_members_of(const ww_status& status) const {
-    if (status.members == nullptr) return configuration_ == first_;
-    return configuration_ == configuration_of({status.members, status.member_count});
+Configuration Observer::configuration_in(const ww_status& status) const {
+    return status.members == nullptr ? first_ : configuration_of(members(status));
 }
 
 void Observer::configuration(const ww_status& status, EntryId entry) {
-    const Configuration used = status.members == nullptr
-                                   ? first_
-                                   : configuration_of({status.members, status.member_count});
+    const Configuration used = configuration_in(status);
     if (used == configuration_ && entry == configured_) return;
     for (const NodeId id : configuration_.members() - used.members()) match_[id.value] = {};
     Observation& configured = observe(ObservationKind::configured);

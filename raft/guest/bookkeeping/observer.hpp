@@ -68,7 +68,12 @@ class Observer {
     Term term() const { return term_; }
     Index commit() const { return commit_; }
     EntryId configured() const { return configured_; }
-    bool uses_members_of(const ww_status& status) const;
+    bool uses_members_of(const ww_status& status) const {
+        return configuration_ == configuration_in(status);
+    }
+
+    // Returns the members in the status, or the first ones if it lists none.
+    Configuration configuration_in(const ww_status& status) const;
 
     // Moves the observations since the last call to the end of `out`.
     void take(std::vector<Observation>& out);

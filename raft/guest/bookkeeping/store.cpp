@@ -97,7 +97,7 @@ void SimulatedStore::play(std::size_t position, const RecordedCall::Saving& savi
 }
 
 void SimulatedStore::write(const RecordedCall::Saving& saving) {
-    context().disk.write(saving.write, context().call.bytes, *context().effects);
+    context().disk.files().write(saving.write, context().call.bytes, *context().effects);
 }
 
 Range<std::uint64_t> SimulatedStore::give_up_open_saves() {
@@ -141,9 +141,9 @@ SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
         return Wakeup::none;
     }
     Disk& disk = context().disk;
-    disk.synced(sync, *context().effects);
-    if (disk.durable() <= durable_) return Wakeup::none;
-    durable_ = disk.durable();
+    disk.files().synced(sync, *context().effects);
+    if (disk.files().durable() <= durable_) return Wakeup::none;
+    durable_ = disk.files().durable();
     Index last = disk.log().base().index;
     for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
         announce(saves_.front());

@@ -30,9 +30,7 @@ std::vector<ww_change> changes_between(const Configuration& from, const Configur
 }  // namespace
 
 Configuration reported_members(const Context& context) {
-    const ww_status& status = context.latest_status();
-    if (status.members == nullptr) return configuration_of(context.first_members);
-    return configuration_of({status.members, status.member_count});
+    return context.observer.configuration_in(context.latest_status());
 }
 
 // Returns the next changes of members toward `target`, even if the previous one isn't committed.

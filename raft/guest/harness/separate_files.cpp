@@ -92,7 +92,7 @@ void SeparateFiles::write(const RecordedCall::Saving& saving) {
     if (!saving.is_overtaken && !saving.early) return SimulatedStore::write(saving);
     overtaken_.add(saving.write, context().call.bytes);
     if (!saving.early) return;
-    context().disk.write(saving.early->write, context().call.bytes, *context().effects);
+    context().disk.files().write(saving.early->write, context().call.bytes, *context().effects);
     context().disk.files().write(std::exchange(overtaken_, {}), *context().effects);
     if (RunMemory* memory = RunMemory::find(context().machine)) {
         windows_.push_back({saving.write.token, memory->overtakings.size()});

@@ -8,11 +8,11 @@ namespace whitewater::raft::guest {
 
 inline Bytes request_bytes(const ww_request& request) {
     Bytes bytes;
-    Writer(bytes).u64(request.kind);
+    Writer to(bytes);
+    to.u64(request.kind);
     for (const ww_bytes& field : {request.key, request.value, request.expected}) {
-        Writer(bytes).u64(field.size);
-        const ByteView data = view_of(field);
-        bytes.append_range(data);
+        to.u64(field.size);
+        to.raw(view_of(field));
     }
     return bytes;
 }
@@ -20,13 +20,11 @@ inline Bytes request_bytes(const ww_request& request) {
 // Decodes a client's request, which then points into `bytes`.
 // REQUIRES: request_bytes() made them.
 inline ww_request request_in(ByteView bytes) {
+    Reader from(bytes);
     ww_request request{};
-    request.kind = load_le<std::uint32_t>(bytes.data());
-    bytes = bytes.subspan(8);
-    for (ww_bytes* field : {&request.key, &request.value, &request.expected}) {
-        *field = bytes_of(bytes.subspan(8, load_le<std::uint32_t>(bytes.data())));
-        bytes = bytes.subspan(8 + field->size);
-    }
+    request.kind = static_cast<std::uint32_t>(from.u64());
+    for (ww_bytes* field : {&request.key, &request.value, &request.expected})
+        *field = bytes_of(from.raw(static_cast<std::size_t>(from.u64())));
     return request;
 }
 
