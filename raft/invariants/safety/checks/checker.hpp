@@ -1,4 +1,4 @@
-// What every check works with: the model of the cluster, and a way to report a violation.
+// The base of every check: the model of the cluster, and a way to report a violation.
 #pragma once
 
 #include <array>
@@ -102,7 +102,7 @@ class StandaloneChecks : Checker {
     }
 };
 
-// What a checker remembers about each server.
+// A checker's memory of each server.
 template <class Memory>
 class PerServer {
   public:

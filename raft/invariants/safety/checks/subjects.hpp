@@ -47,7 +47,7 @@ class VoteChecker : Checker {
     PerServer<Voter> voters_;
 };
 
-// Who wins a term, and with which votes (elections.cpp).
+// The winner of each term, and its votes (elections.cpp).
 class ElectionChecker : Checker {
   public:
     using Checker::Checker;
@@ -79,7 +79,7 @@ class ElectionChecker : Checker {
     std::vector<UnprovenLeader> unproven_;  // nearly always none
 };
 
-// Who may begin a new term (pre_votes.cpp).
+// The right to begin a new term (pre_votes.cpp).
 class PreVoteChecker : Checker {
   public:
     using Checker::Checker;
@@ -116,7 +116,7 @@ class PreVoteChecker : Checker {
     Term highest_term_;  // of any server so far
 };
 
-// What logs contain, and what is removed from them (logs.cpp).
+// The contents of logs, and removals from them (logs.cpp).
 class LogChecker : Checker {
   public:
     using Checker::Checker;
@@ -161,7 +161,7 @@ class LogChecker : Checker {
     PerServer<OwedEntries> owed_;
 };
 
-// What requests, votes, and acknowledgements promise (promises.cpp).
+// The promises of requests, votes, and acknowledgements (promises.cpp).
 class PromiseChecker : Checker {
   public:
     using Checker::Checker;
@@ -192,7 +192,7 @@ class PromiseChecker : Checker {
     PerServer<Sender> senders_;
 };
 
-// What a server finds on its disk after a crash (recovery.cpp).
+// The state that a server finds on its disk after a crash (recovery.cpp).
 class RecoveryChecker : Checker {
   public:
     using Checker::Checker;
@@ -215,7 +215,7 @@ class RecoveryChecker : Checker {
     PerServer<Required> required_;
 };
 
-// What state machines apply, and the states that they reach (states.cpp).
+// The entries that state machines apply, and the states that they reach (states.cpp).
 class StateChecker : Checker {
   public:
     using Checker::Checker;
@@ -345,7 +345,7 @@ class ReadChecker : Checker {
     NodeSet lease_holders_;  // past and present
 };
 
-// Who commits an entry, and when (commits.cpp). Each new commit concerns leases and writes, too.
+// Commits and their timing (commits.cpp). Each new commit concerns leases and writes, too.
 class CommitChecker : Checker {
   public:
     CommitChecker(const Checker& base, ReadChecker& reads, DurabilityChecker& durability)
