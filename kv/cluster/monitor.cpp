@@ -202,8 +202,7 @@ void Monitor::on_observed(const raft::SequenceItem& item) {
 
 void Monitor::on_notice(const raft::Notice& notice) {
     constexpr int most_of_a_kind = 5;
-    const auto is_alike = [&](const raft::Notice& each) { return each.kind == notice.kind; };
-    if (std::ranges::count_if(seen_.notices, is_alike) < most_of_a_kind &&
+    if (std::ranges::count(seen_.notices, notice.kind, &raft::Notice::kind) < most_of_a_kind &&
         !std::ranges::contains(seen_.notices, notice))
         seen_.notices.push_back(notice);
 }

@@ -38,8 +38,7 @@ bool Workload::is_over() const {
 }
 
 bool Workload::is_done() const {
-    if (!is_over()) return false;
-    return std::ranges::none_of(workers_, &Worker::is_waiting);
+    return is_over() && std::ranges::none_of(workers_, &Worker::is_waiting);
 }
 
 void Workload::think(Worker& worker) {

@@ -108,8 +108,7 @@ std::uint32_t Membership::quorum_of(NodeSet voters) const {
 
 bool Membership::is_quorum_in(const Configuration& configuration, NodeSet nodes) const {
     const auto is_enough_of = [&](NodeSet set) { return (nodes & set).size() >= quorum_of(set); };
-    return is_enough_of(configuration.new_voters()) &&
-           (!configuration.is_joint() || is_enough_of(configuration.old_voters()));
+    return raft::for_all_voter_sets(configuration, is_enough_of);
 }
 
 bool Membership::is_met_by(NodeSet nodes) const {

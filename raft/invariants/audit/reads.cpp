@@ -71,10 +71,8 @@ void Reads::lease(const Step& step) {
 }
 
 bool Reads::is_confirmed(const Step& step, std::uint64_t round) const {
-    NodeSet witnesses = NodeSet::of(step.settings.self);
-    for (const NodeId peer : step.peers())
-        if (answered_[peer.value] >= round) witnesses.insert(peer);
-    return step.is_majority(witnesses);
+    const auto has_answered = [&](NodeId peer) { return answered_[peer.value] >= round; };
+    return step.is_majority(NodeSet::of(step.settings.self) | step.peers().where(has_answered));
 }
 
 // Entries and heartbeats start a round for free. Other rounds cost messages, so only one of them

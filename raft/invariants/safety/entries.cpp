@@ -5,11 +5,7 @@
 
 namespace whitewater::raft {
 
-const KnownEntry* EntryTable::find(EntryId entry) {
-    return slot_of(entry);
-}
-
-KnownEntry* EntryTable::slot_of(EntryId entry) {
+KnownEntry* EntryTable::find(EntryId entry) {
     KnownEntry* known = by_index_.find(entry.index);
     if (known == nullptr || known->is_blank()) return nullptr;
     while (known->term != entry.term) {
@@ -32,7 +28,7 @@ void EntryTable::add(const KnownEntry& entry, Index index) {
 }
 
 void EntryTable::replace(const KnownEntry& entry, Index index) {
-    KnownEntry& slot = *slot_of({entry.term, index});
+    KnownEntry& slot = *find({entry.term, index});
     const std::uint32_t sibling = slot.sibling;
     slot = entry;
     slot.sibling = sibling;

@@ -67,7 +67,7 @@ struct KnownEntry {
 class EntryTable {
   public:
     // Returns nullptr if no server ever had the entry, or if it is forgotten.
-    const KnownEntry* find(EntryId entry);
+    KnownEntry* find(EntryId entry);
     // Adds an entry, unless its index is forgotten. REQUIRES: the table doesn't have it yet.
     void add(const KnownEntry& entry, Index index);
     // Replaces the entry with the same index and term. REQUIRES: find() has it.
@@ -77,8 +77,6 @@ class EntryTable {
     std::size_t allocated() const { return by_index_.allocated() + siblings_.size(); }
 
   private:
-    KnownEntry* slot_of(EntryId entry);
-
     IndexTable<KnownEntry> by_index_;
     // Further entries at the same index. `sibling` links them: it is a position here, plus 1.
     std::vector<KnownEntry> siblings_;

@@ -16,17 +16,15 @@
 
 namespace whitewater::raft {
 
-// A set of the values of an enumeration. REQUIRES: they are below 32.
-template <class Enum>
+// A set of the values of an enumeration. REQUIRES: `Bits` has a bit for each.
+template <class Enum, class Bits = std::uint32_t>
 class EnumSet {
   public:
     constexpr EnumSet() = default;
     constexpr EnumSet(std::initializer_list<Enum> members) {
         for (const Enum member : members) insert(member);
     }
-    constexpr void insert(Enum member) {
-        bits_ |= std::uint32_t{1} << static_cast<std::uint32_t>(member);
-    }
+    constexpr void insert(Enum member) { bits_ |= Bits{1} << std::to_underlying(member); }
     constexpr bool contains(Enum member) const { return !(*this & EnumSet{member}).is_empty(); }
     constexpr bool is_empty() const { return bits_ == 0; }
 
@@ -41,7 +39,7 @@ class EnumSet {
     friend constexpr bool operator==(EnumSet, EnumSet) = default;
 
   private:
-    std::uint32_t bits_ = 0;
+    Bits bits_ = 0;
 };
 
 // The things that a Raft reports to the checkers, such as its roles or its commits.
@@ -101,35 +99,17 @@ enum class Check : std::uint8_t {
 };
 
 // A set of harms: properties that break, and a cluster that stops.
-class Harms {
+class Harms : public EnumSet<Check, std::uint64_t> {
   public:
+    using EnumSet::EnumSet;
     constexpr Harms() = default;
-    constexpr Harms(std::initializer_list<Check> properties) {
-        for (const Check each : properties) bits_ |= bit_of(each);
-    }
-    static constexpr Harms liveness() {
-        Harms harms;
-        harms.bits_ = liveness_bit;
-        return harms;
-    }
+    constexpr Harms(EnumSet harms) : EnumSet(harms) {}
 
-    constexpr bool contains(Check property) const { return (bits_ & bit_of(property)) != 0; }
-    constexpr bool has_liveness() const { return (bits_ & liveness_bit) != 0; }
-    constexpr bool is_empty() const { return bits_ == 0; }
-
-    friend constexpr Harms operator|(Harms a, Harms b) {
-        a.bits_ |= b.bits_;
-        return a;
-    }
-    friend constexpr bool operator==(Harms, Harms) = default;
+    static constexpr Harms liveness() { return {liveness_bit}; }
+    constexpr bool has_liveness() const { return contains(liveness_bit); }
 
   private:
-    static constexpr std::uint64_t liveness_bit = std::uint64_t{1} << 63U;
-    static constexpr std::uint64_t bit_of(Check check) {
-        return std::uint64_t{1} << static_cast<std::uint64_t>(check);
-    }
-
-    std::uint64_t bits_ = 0;
+    static constexpr Check liveness_bit{63};  // no check has this position
 };
 
 // An early warning often notices a bug before the check that names it in users' scenarios, scripts,

@@ -64,17 +64,12 @@ const TermRuns& ObservedCluster::log_up_to(EntryId last) const {
 }
 
 [[gnu::noinline]] NodeSet ObservedCluster::holders_of(EntryId entry) const {
-    NodeSet holders;
-    for (const NodeId id : NodeSet::first(max_nodes))
-        if (server(id).log.holds(entry) || server(id).disk.holds(entry)) holders.insert(id);
-    return holders;
+    return NodeSet::first(max_nodes).where(
+        [&](NodeId id) { return server(id).log.holds(entry) || server(id).disk.holds(entry); });
 }
 
 [[gnu::flatten]] NodeSet ObservedCluster::durable_holders(EntryId entry, NodeSet among) const {
-    NodeSet holders;
-    for (const NodeId voter : among)
-        if (server(voter).disk.holds(entry)) holders.insert(voter);
-    return holders;
+    return among.where([&](NodeId id) { return server(id).disk.holds(entry); });
 }
 
 // The checkers take a server's word only for the content of a new entry. Its log tells them which
@@ -103,13 +98,9 @@ const Configuration& ObservedCluster::counted_by(const ObservedServer& s) const 
 }
 
 NodeSet ObservedCluster::confirmed_copies(const ObservedServer& s, EntryId entry) const {
-    NodeSet holders;
-    for (const NodeId voter : counted_by(s).voters()) {
-        const bool holds =
-            voter == s.self ? s.disk.holds(entry) : s.followers[voter].durable >= entry.index;
-        if (holds) holders.insert(voter);
-    }
-    return holders;
+    return counted_by(s).voters().where([&](NodeId voter) {
+        return voter == s.self ? s.disk.holds(entry) : s.followers[voter].durable >= entry.index;
+    });
 }
 
 bool ObservedCluster::is_committed(const ObservedServer& s, EntryId entry) const {
@@ -155,12 +146,11 @@ bool ObservedCluster::is_committed(const ObservedServer& s, EntryId entry) const
 // had it before it voted in any later term, so it refuses candidates that lack it.
 bool ObservedCluster::had_quorum_in_its_term(EntryId entry) const {
     const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
-    NodeSet holders;
-    for (const NodeId id : voters_in_any(in_use))
-        if (server(id).disk.had_in_its_term(entry)) holders.insert(id);
-    for (const ConfigurationEntry& members : in_use)
-        if (!quorums.meets_every_election(holders, members.configuration)) return false;
-    return true;
+    const NodeSet holders = voters_in_any(in_use).where(
+        [&](NodeId id) { return server(id).disk.had_in_its_term(entry); });
+    return std::ranges::all_of(in_use, [&](const ConfigurationEntry& members) {
+        return quorums.meets_every_election(holders, members.configuration);
+    });
 }
 
 // Returns true if all voters of `s` have the entry on disk, and no other server can win without it.

@@ -81,11 +81,9 @@ void ReadChecker::read_is_confirmed(const ServedRead& read) {
     count_comparison(Check::read_is_confirmed);
     const NodeSet leaders = leaders_behind(read);
     const auto is_confirmed_by_messages = [&](Moment moment) {
-        for (const NodeId id : leaders) {
-            const NodeSet senders = senders_to(id, read, moment);
-            if (has_confirmed(server(id), senders, read.arrived)) return true;
-        }
-        return false;
+        return leaders.any_of([&](NodeId id) {
+            return has_confirmed(server(id), senders_to(id, read, moment), read.arrived);
+        });
     };
     // Only a message that was sent after the read arrived shows that its sender still followed the
     // leader then. If a quorum needs messages that merely arrived later, the report says so.
