@@ -83,19 +83,25 @@ init::SkeletonKind skeleton_kind(const Parsed& parsed) {
     refuse("--kind", name + " is none of steps, server, and service");
 }
 
-Result<init::NewProject> plan_for_options(const Parsed& parsed) {
+init::NewProject plan_for_options(const Parsed& parsed) {
     if (parsed.has("own-adapter")) {
         if (parsed.has("language")) refuse("--own-adapter", "cannot be combined with --language");
         if (parsed.has("kind")) refuse("--own-adapter", "cannot be combined with --kind");
         return init::plan_own_adapter();
     }
     const init::SkeletonKind kind = skeleton_kind(parsed);
-    Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"), kind);
-    if (kind == init::SkeletonKind::service) return project;  // it has no whitewater.toml
-    // The last file is whitewater.toml.
-    if (!project || !is_written(scenarios::project_file, project->files.back().second))
-        refuse_if_taken(scenarios::project_file);
-    return project;
+    const std::string language = text_of(parsed, "language");
+    // A service has no whitewater.toml. For any other project, that is the last file.
+    if (kind == init::SkeletonKind::service) return init::plan_project(language, kind);
+    try {
+        init::NewProject project = init::plan_project(language, kind);
+        if (!is_written(scenarios::project_file, project.files.back().second))
+            refuse_if_taken(scenarios::project_file);
+        return project;
+    } catch (const EarlyExit&) {
+        refuse_if_taken(scenarios::project_file);  // this mistake takes precedence
+        throw;
+    }
 }
 
 // Runs the new project's build, which prints its own errors. Returns true if it succeeds.
@@ -146,7 +152,7 @@ int init_command(const Words& words) {
     if (!parsed.files.empty())
         refuse(parsed.files.front(), "init takes no arguments; run it in your project's folder");
 
-    const init::NewProject project = or_refuse(plan_for_options(parsed));
+    const init::NewProject project = plan_for_options(parsed);
     // Check all paths before writing any, so that a conflict leaves the project as it was.
     refuse_conflicts(project);
     if (!write_new_files(project)) return 0;  // the lost output sets the exit code

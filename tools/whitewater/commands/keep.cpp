@@ -33,20 +33,6 @@ void check_keep_options(const Parsed& parsed) {
         refuse("--name", "use at most 100 letters, digits, '-', and '_'");
 }
 
-// Keeps each named failure. Each may add to whitewater.toml, so the project is read again for the
-// next.
-Result<void> keep_each(const Parsed& parsed) {
-    for (const std::string& folder : parsed.files) {
-        const Result<scenarios::Project> project = campaign::project_here();
-        if (!project) return project.errors();
-        const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
-                                  text_of(parsed, "link"), !parsed.has("no-shrink")};
-        if (auto kept = keep_failure(*project, request); !kept) return kept;
-        if (host::is_interrupted()) break;
-    }
-    return {};
-}
-
 }  // namespace
 
 // Runs `whitewater keep`, and returns the exit code. It reads all named failures before it copies
@@ -79,9 +65,14 @@ int keep_command(const Words& words) {
 
     // Without a lock, a second command at the same time would replace the entry of the first.
     const campaign::ProjectLock lock(or_refuse(campaign::project_here()), console());
-    const Result<void> kept = keep_each(parsed);
-    if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
-    return kept ? 0 : report_errors(kept.errors());
+    for (const std::string& folder : parsed.files) {
+        const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
+                                  text_of(parsed, "link"), !parsed.has("no-shrink")};
+        // Each failure may add to whitewater.toml, so the project is read again for the next.
+        keep_failure(or_refuse(campaign::project_here()), request);
+        if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
+    }
+    return 0;
 }
 
 }  // namespace whitewater::tools

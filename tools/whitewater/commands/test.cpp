@@ -123,7 +123,7 @@ int test_command(const Words& words) {
     TestPlan plan;
     plan.project = std::move(project);
     plan.fails_fast = parsed.has("fail-fast");
-    or_refuse(complete(plan, parsed));
+    complete(plan, parsed);
     // After a change of directory, use an absolute path, so that printed paths work in the user's
     // shell.
     const fs::path results = folder_of_results(parsed);

@@ -7,15 +7,19 @@
 #include <exception>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
-// Thrown once the command has printed why it ends.
+// Ends a command, either with mistakes that call_command() prints, or with a code once the command
+// has printed why it ends.
 struct EarlyExit : std::exception {
     explicit EarlyExit(int exit_code) : code(exit_code) {}
-    int code;
+    explicit EarlyExit(std::vector<Diagnostic> mistakes) : errors(std::move(mistakes)) {}
+    int code = 0;
+    std::vector<Diagnostic> errors;
 };
 
 // Runs a command, and returns its exit code, even if it ends early.
@@ -23,31 +27,31 @@ inline int call_command(int (*command)(const Words&), const Words& words) {
     try {
         return command(words);
     } catch (const EarlyExit& early) {
-        return early.code;
+        return early.errors.empty() ? early.code : report_errors(early.errors);
     }
 }
 
-// Prints a mistake in an option or a file, and ends the command with the exit code for bad input.
+// These end the command with a mistake in an option or a file, and the exit code for bad input.
+[[noreturn]] inline void refuse(Diagnostic mistake) {
+    throw EarlyExit(std::vector{std::move(mistake)});
+}
 [[noreturn]] inline void refuse(const std::string& place, std::string message) {
-    throw EarlyExit(report_errors({about(place, std::move(message))}));
+    refuse(about(place, std::move(message)));
 }
 
 // These do the same if there are any errors.
 inline void refuse_any(const std::vector<Diagnostic>& errors) {
-    if (!errors.empty()) throw EarlyExit(report_errors(errors));
+    if (!errors.empty()) throw EarlyExit(errors);
 }
 inline void refuse_any(const std::optional<Diagnostic>& error) {
-    if (error) throw EarlyExit(report_errors({*error}));
+    if (error) refuse(*error);
 }
 
 // Returns the value of the result, or ends the command with its errors.
 template <class T>
 T or_refuse(Result<T> result) {
-    if (!result) throw EarlyExit(report_errors(result.errors()));
+    if (!result) throw EarlyExit(result.errors());
     return *std::move(result);
-}
-inline void or_refuse(const Result<void>& result) {
-    if (!result) throw EarlyExit(report_errors(result.errors()));
 }
 
 }  // namespace whitewater::tools

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "sim/base/text.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools::init {
 
@@ -59,8 +60,8 @@ NewProject advice_for_go_server(const RaftDependency& library, const std::string
 
 }  // namespace
 
-Result<NewProject> project_for_go_server(const GoPackages& packages) {
-    if (go_module().empty()) return missing_go_module();
+NewProject project_for_go_server(const GoPackages& packages) {
+    if (go_module().empty()) refuse(missing_go_module());
     const RaftDependency library = raft_imported_by(packages).value_or(RaftDependency{});
     const std::string program = folder_of_server(packages, library.name);
     const bool has_program = !program.empty() && fits_in_settings(program);
@@ -86,10 +87,8 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
             folder.string());
     }
     const std::string quoted_library = library.name.empty() ? "" : '"' + library.name + '"';
-    const auto files =
+    project.files =
         changed_copies(templates, {{"{library}", quoted_library}, {"{module}", go_module()}});
-    if (!files) return files.errors();
-    project.files = *files;
     std::error_code none;
     if (!fs::exists("whitewater/.gitignore", none))
         project.files.emplace_back("whitewater/.gitignore", "/server\n");
@@ -99,23 +98,22 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
 }
 
 // The project gets a copy of the package, so that its CI needs nothing but `go test`.
-Result<NewProject> project_for_go_fsm(const GoPackages& packages) {
-    if (go_module().empty()) return missing_go_module();
+NewProject project_for_go_fsm(const GoPackages& packages) {
+    if (go_module().empty()) refuse(missing_go_module());
     const auto found =
         std::ranges::find_if(packages, [](const auto& entry) { return !entry.second.fsm.empty(); });
     if (found == packages.end())
-        return about("--kind", "no type of this module has the method Apply(*raft.Log)");
+        refuse("--kind", "no type of this module has the method Apply(*raft.Log)");
     const GoPackage& package = found->second;
     const std::string test = (fs::path(package.folder) / "whitewater_test.go").lexically_normal();
     TextPairs templates{{test, "skeletons/fsm_test.go.in"}};
     for (const std::string name : {"fsmtest.go", "object.go", "report.go", "trial.go"})
         templates.emplace_back("whitewater/fsmtest/" + name, "go/fsmtest/" + name);
-    const Result<TextPairs> files = changed_copies(
+    const TextPairs files = changed_copies(
         templates,
         {{"{module}", go_module()}, {"{package}", package.name}, {"{type}", package.fsm}});
-    if (!files) return files.errors();
     return NewProject{
-        .files = *files,
+        .files = files,
         .about = fmt::format("Your FSM {} is NOT tested until you finish its test.", package.fsm),
         .next_steps = {"Run 'go get pgregory.net/rapid@v1.3.0 github.com/davecgh/go-spew@v1.1.1'.",
                        fmt::format("Fill in the three TODOs of {}.", test),
@@ -123,7 +121,7 @@ Result<NewProject> project_for_go_fsm(const GoPackages& packages) {
         .guide = "services.md#go"};
 }
 
-Result<NewProject> project_for_state_machine(const RaftDependency& library) {
+NewProject project_for_state_machine(const RaftDependency& library) {
     const NewProject project{
         .about = fmt::format("This looks like an application of {}. Your server is NOT tested yet: "
                              "these settings run only that library. End-to-end tests need a server "

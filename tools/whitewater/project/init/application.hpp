@@ -1,19 +1,18 @@
 // The files and the advice for an application, whose authors test their server and not a Raft.
 #pragma once
 
-#include "sim/base/result.hpp"
 #include "tools/whitewater/project/init/languages.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
 
 // Returns the skeleton of an adapter for a whole server, which may have any Raft.
-Result<NewProject> project_for_go_server(const GoPackages& packages);
+NewProject project_for_go_server(const GoPackages& packages);
 
 // Returns the package fsmtest, and the skeleton of a test beside the first FSM of hashicorp/raft.
-Result<NewProject> project_for_go_fsm(const GoPackages& packages);
+NewProject project_for_go_fsm(const GoPackages& packages);
 
 // Returns a project that starts from the library's adapter, because only Go runs whole servers.
-Result<NewProject> project_for_state_machine(const RaftDependency& library);
+NewProject project_for_state_machine(const RaftDependency& library);
 
 }  // namespace whitewater::tools::init

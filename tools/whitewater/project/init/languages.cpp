@@ -15,6 +15,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools::init {
 
@@ -32,12 +33,10 @@ TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
 
 // Returns the languages of languages.json, in its order. For SkeletonKind::steps, the values under
 // a row's key "steps" replace the others.
-Result<std::vector<Language>> read_languages(SkeletonKind kind) {
+std::vector<Language> read_languages(SkeletonKind kind) {
     const std::string file = host::installed_folder("guests") / "skeletons/languages.json";
-    const Result<std::string> text = host::read_text(file);
-    if (!text) return text.errors();
     try {
-        const auto table = scenarios::parse_json(*text);
+        const auto table = scenarios::parse_json(or_refuse(host::read_text(file)));
         std::vector<Language> languages;
         for (const auto& item : table.items()) {
             nlohmann::ordered_json row = item.value();
@@ -58,7 +57,7 @@ Result<std::vector<Language>> read_languages(SkeletonKind kind) {
         }
         return languages;
     } catch (const nlohmann::json::exception& error) {
-        return about(file, error.what());
+        refuse(file, error.what());
     }
 }
 
@@ -102,50 +101,43 @@ std::string folder_of_lab() {
     return std::get<fs::path>(best).lexically_normal();
 }
 
-Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
-    const Result<std::vector<Language>> languages = read_languages(kind);
-    if (!languages) return languages.errors();
+Language choose_language(const std::string& name, SkeletonKind kind) {
+    const std::vector<Language> languages = read_languages(kind);
     std::vector<std::string> choices;
-    for (const Language& language : *languages) {
+    for (const Language& language : languages) {
         if (language.name == name) return language;
         choices.push_back(language.name);
     }
     if (!name.empty())
-        return about("--language", fmt::format("{} is none of {}", name, fmt::join(choices, ", ")));
-    if (const Language* found = language_of_project(*languages)) return *found;
-    return about("whitewater init",
-                 fmt::format("this folder has no sources in a language with a skeleton. Go to the "
-                             "top of your project, or pass --language with one of {}. For any "
-                             "other language, translate the skeleton in Python.",
-                             fmt::join(choices, ", ")));
+        refuse("--language", fmt::format("{} is none of {}", name, fmt::join(choices, ", ")));
+    if (const Language* found = language_of_project(languages)) return *found;
+    refuse("whitewater init",
+           fmt::format("this folder has no sources in a language with a skeleton. Go to the "
+                       "top of your project, or pass --language with one of {}. For any "
+                       "other language, translate the skeleton in Python.",
+                       fmt::join(choices, ", ")));
 }
 
 // Fills in the templates of guests/skeletons.
 
-Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
-    Result<std::string> text = host::read_text(host::installed_folder("guests") / source);
-    if (!text) return text;
-    for (const auto& [old, with] : changes) *text = replace_all(*text, old, with);
+std::string changed_copy(const fs::path& source, const TextPairs& changes) {
+    std::string text = or_refuse(host::read_text(host::installed_folder("guests") / source));
+    for (const auto& [old, with] : changes) text = replace_all(text, old, with);
     return text;
 }
 
-Result<TextPairs> changed_copies(const TextPairs& templates, const TextPairs& changes) {
+TextPairs changed_copies(const TextPairs& templates, const TextPairs& changes) {
     TextPairs files;
-    for (const auto& [name, source] : templates) {
-        const Result<std::string> text = changed_copy(source, changes);
-        if (!text) return text.errors();
-        files.emplace_back(name, *text);
-    }
+    for (const auto& [name, source] : templates)
+        files.emplace_back(name, changed_copy(source, changes));
     return files;
 }
 
-Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
-    const Result<std::string> raft = changed_copy("skeletons/" + kind + ".toml.in", values);
-    if (!raft) return raft.errors();
-    values.emplace_back("{raft}", *raft);
-    const Result<std::string> text = changed_copy("skeletons/whitewater.toml.in", values);
-    if (!text) return text.errors();
-    project.files.emplace_back("whitewater.toml", *text);
+NewProject with_settings(NewProject project, const std::string& kind, TextPairs values) {
+    const std::string raft = changed_copy("skeletons/" + kind + ".toml.in", values);
+    values.emplace_back("{raft}", raft);
+    const std::string text = changed_copy("skeletons/whitewater.toml.in", values);
+    project.files.emplace_back("whitewater.toml", text);
     return project;
 }
 

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "scenarios/host/text_lines.hpp"
-#include "sim/base/result.hpp"
 
 namespace whitewater::tools::init {
 
@@ -38,7 +37,7 @@ struct Language {
 
 // Returns the language with this name or, if that is empty, the one of the working directory.
 // For SkeletonKind::steps, the values under a row's key "steps" replace the others.
-Result<Language> choose_language(const std::string& name, SkeletonKind kind);
+Language choose_language(const std::string& name, SkeletonKind kind);
 
 // Returns the folder with a solution of MIT's Raft lab, here or below, or else an empty string.
 std::string folder_of_lab();
@@ -56,13 +55,13 @@ struct NewProject {
 };
 
 // Returns a file of guests/, with the changes made in their order.
-Result<std::string> changed_copy(const std::filesystem::path& source, const TextPairs& changes);
+std::string changed_copy(const std::filesystem::path& source, const TextPairs& changes);
 
 // Returns the files that `templates` names, each as a changed copy of its source in guests/.
-Result<TextPairs> changed_copies(const TextPairs& templates, const TextPairs& changes);
+TextPairs changed_copies(const TextPairs& templates, const TextPairs& changes);
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.
-Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values);
+NewProject with_settings(NewProject project, const std::string& kind, TextPairs values);
 
 // Returns the value of `known-bugs` for a bundled adapter, such as "@etcd".
 std::string known_bugs_of(const std::string& adapter);

@@ -11,6 +11,7 @@
 #include "scenarios/rafts/build/manifest.hpp"
 #include "tools/whitewater/project/init/application.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools::init {
 
@@ -48,10 +49,8 @@ std::string first_version_of(const std::string& path) {
 
 // Returns a copy of the library's adapter that imports `fork` instead. A `replace` can't do that: a
 // renamed fork of etcd's raft takes messages of its own raftpb, which are other types than ours.
-Result<TextPairs> adapter_for_fork(const rafts::LibraryManifest& library, const std::string& fork,
-                                   const fs::path& folder) {
-    const Result<std::vector<std::string>> entries = host::entries_of(library.folder);
-    if (!entries) return entries.errors();
+TextPairs adapter_for_fork(const rafts::LibraryManifest& library, const std::string& fork,
+                           const fs::path& folder) {
     const std::string version = first_version_of(fork);
     // Other modules may begin with the library's name, as hashicorp/raft-wal does. So each change
     // includes the next character. The last two set the version in go.mod, which by then has the
@@ -63,20 +62,19 @@ Result<TextPairs> adapter_for_fork(const rafts::LibraryManifest& library, const 
                             {fork + " " + library.version, fork + " " + version},
                             {": \"" + library.version + '"', ": \"" + version + '"'}};
     TextPairs files;
-    for (const fs::path source : *entries) {
+    for (const fs::path source : or_refuse(host::entries_of(library.folder))) {
         const std::string ending = source.extension();
         if (ending != ".go" && ending != ".mod" && ending != ".sum" && ending != ".json") continue;
         // go.sum stays as it is, because its checksums are those of the original modules.
-        const auto text = changed_copy(source, ending == ".sum" ? TextPairs{} : changes);
-        if (!text) return text.errors();
-        files.emplace_back(folder / source.filename(), *text);
+        const std::string text = changed_copy(source, ending == ".sum" ? TextPairs{} : changes);
+        files.emplace_back(folder / source.filename(), text);
     }
     return files;
 }
 
 // Returns the project for a checkout of a library with a shipped adapter. That needs only
 // whitewater.toml, unless the checkout is a Go module that was renamed.
-Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
+NewProject project_for_checkout(const rafts::LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
         .about = fmt::format("This looks like a checkout of {}, which has a bundled adapter.",
@@ -94,11 +92,9 @@ Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
     const std::string own = go_module();
     const bool is_in_go = library.builder.filename() == "whitewater-go";
     if (is_in_go && own != library.library) {
-        if (own.empty()) return about("go.mod", "it has no line such as 'module example.com/raft'");
+        if (own.empty()) refuse("go.mod", "it has no line such as 'module example.com/raft'");
         adapter = own_adapter_folder;
-        const Result<TextPairs> files = adapter_for_fork(library, own, adapter);
-        if (!files) return files.errors();
-        project.files = *files;
+        project.files = adapter_for_fork(library, own, adapter);
         project.about = fmt::format(
             "This is a fork of {} with another name, so it has its own copy of the adapter.",
             library.library);
@@ -116,7 +112,7 @@ Result<NewProject> project_for_checkout(const rafts::LibraryManifest& library) {
 
 // Returns a project with the skeleton of an adapter, which runs an example until the user connects
 // their own Raft.
-Result<NewProject> project_with_skeleton(const Language& language) {
+NewProject project_with_skeleton(const Language& language) {
     NewProject project{
         .about = "Your Raft is NOT tested yet: the adapter runs a small example in its place.",
         .next_steps = {"Run 'whitewater test' to see the example pass.", language.advice,
@@ -130,10 +126,9 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     if (const std::string own = go_module(); !own.empty()) changes.emplace_back("{module}", own);
     const fs::path folder = language.folder;
     for (const auto& [name, source] : language.files_to_copy) {
-        const Result<std::string> text = changed_copy(source, changes);
-        if (!text) return text.errors();
-        if (text->contains("{module}")) return missing_go_module();
-        project.files.emplace_back(folder / name, language.opening + *text);
+        const std::string text = changed_copy(source, changes);
+        if (text.contains("{module}")) refuse(missing_go_module());
+        project.files.emplace_back(folder / name, language.opening + text);
     }
     std::string ignored;
     for (const std::string& name : language.built) ignored += "/" + name + "\n";
@@ -148,10 +143,9 @@ Result<NewProject> project_with_skeleton(const Language& language) {
 
 // Returns the project for a student's solution in `folder`, which is a result of folder_of_lab().
 // It needs no skeleton, because Whitewater has the lab's adapter.
-Result<NewProject> project_for_lab(const std::string& folder) {
+NewProject project_for_lab(const std::string& folder) {
     if (!fits_in_settings(folder))
-        return about(folder,
-                     "this name can't be written into whitewater.toml; run init in that folder");
+        refuse(folder, "this name can't be written into whitewater.toml; run init in that folder");
     const NewProject project{
         .files = {{"whitewater/.gitignore", "/lab\n"}},
         .about = fmt::format("This is the Raft lab of MIT 6.5840, in {}.",
@@ -164,30 +158,28 @@ Result<NewProject> project_for_lab(const std::string& folder) {
     return with_settings(project, "lab", {{"{folder}", folder}, {"{seeds}", "300"}});
 }
 
-Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kind) {
-    const Result<Language> chosen = choose_language(language, kind);
-    if (!chosen) return chosen.errors();
+NewProject project_of_kind(const std::string& language, SkeletonKind kind) {
+    const Language chosen = choose_language(language, kind);
     if (kind == SkeletonKind::usual || kind == SkeletonKind::steps)
-        return project_with_skeleton(*chosen);
-    if (chosen->name != "go")
-        return about("--kind", fmt::format("these tests need a server in Go; for another language, "
-                                           "read {}/services.md",
-                                           host::installed_folder("docs").string()));
+        return project_with_skeleton(chosen);
+    if (chosen.name != "go")
+        refuse("--kind", fmt::format("these tests need a server in Go; for another language, "
+                                     "read {}/services.md",
+                                     host::installed_folder("docs").string()));
     return kind == SkeletonKind::server ? project_for_go_server(read_go_packages())
                                         : project_for_go_fsm(read_go_packages());
 }
 
 // Adds the way out of a wrong guess.
-Result<NewProject> as_guess(Result<NewProject> project, const std::string& other_case,
-                            const std::string& language) {
-    if (project)
-        project->about +=
-            fmt::format("\nIf {}, delete these files, and run 'whitewater init --language {}'.",
-                        other_case, language);
+NewProject as_guess(NewProject project, const std::string& other_case,
+                    const std::string& language) {
+    project.about +=
+        fmt::format("\nIf {}, delete these files, and run 'whitewater init --language {}'.",
+                    other_case, language);
     return project;
 }
 
-Result<NewProject> project_for_sources(const Language& language) {
+NewProject project_for_sources(const Language& language) {
     constexpr const char* own_raft = "you want to test a Raft of your own";
     if (language.name == "go") {
         const GoPackages packages = read_go_packages();
@@ -204,26 +196,18 @@ Result<NewProject> project_for_sources(const Language& language) {
 
 }  // namespace
 
-Result<std::optional<rafts::LibraryManifest>> recognize_library() {
-    const Result<std::vector<std::string>> names = rafts::shipped_libraries();
-    if (!names) return names.errors();
-    for (const std::string& name : *names) {
-        const Result<rafts::LibraryManifest> library = rafts::manifest_of(name);
-        if (!library) return library.errors();
-        if (is_checkout_of(*library)) return std::optional(*library);
-    }
-    return std::optional<rafts::LibraryManifest>();
+std::optional<rafts::LibraryManifest> recognize_library() {
+    for (const std::string& name : or_refuse(rafts::shipped_libraries()))
+        if (auto library = or_refuse(rafts::manifest_of(name)); is_checkout_of(library))
+            return library;
+    return std::nullopt;
 }
 
-Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) {
+NewProject plan_project(const std::string& language, SkeletonKind kind) {
     if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
-    const auto library = recognize_library();
-    if (!library) return library.errors();
-    if (*library) return project_for_checkout(**library);
+    if (const auto library = recognize_library()) return project_for_checkout(*library);
     if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);
-    const Result<Language> chosen = choose_language(language, kind);
-    if (!chosen) return chosen.errors();
-    return project_for_sources(*chosen);
+    return project_for_sources(choose_language(language, kind));
 }
 
 }  // namespace whitewater::tools::init

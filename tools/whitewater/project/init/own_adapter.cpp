@@ -9,6 +9,7 @@
 #include "scenarios/host/folders.hpp"
 #include "scenarios/rafts/build/manifest.hpp"
 #include "scenarios/triage/project/project.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 
 namespace whitewater::tools::init {
 
@@ -31,33 +32,28 @@ void drop_command_of_kit(std::string& manifest) {
 }
 
 // Adds the files of the folder `source` and its subfolders to the project, below `target`.
-Result<void> add_copies(const fs::path& source, const fs::path& target, NewProject& project) {
-    const auto entries = host::entries_of(source);
-    if (!entries) return entries.errors();
+void add_copies(const fs::path& source, const fs::path& target, NewProject& project) {
     std::error_code none;
-    for (const fs::path entry : *entries) {
+    for (const fs::path entry : or_refuse(host::entries_of(source))) {
         const fs::path name = entry.filename();
         if (!belongs_in_copy(name)) continue;
         if (fs::is_directory(entry, none)) {
-            if (auto added = add_copies(entry, target / name, project); !added) return added;
+            add_copies(entry, target / name, project);
             continue;
         }
-        Result<std::string> text = host::read_text(entry);
-        if (!text) return text.errors();
-        if (name == "library.json") drop_command_of_kit(*text);
-        project.files.emplace_back(target / name, *text);
+        std::string text = or_refuse(host::read_text(entry));
+        if (name == "library.json") drop_command_of_kit(text);
+        project.files.emplace_back(target / name, text);
         // Only the text is copied, so `init` has to make a script executable again.
-        if (text->starts_with("#!/")) project.programs.push_back(target / name);
+        if (text.starts_with("#!/")) project.programs.push_back(target / name);
         // Many crates ignore all lock files, but the adapter's pins its dependencies.
         if (name == "Cargo.lock")
             project.files.emplace_back(target / ".gitignore", "!/Cargo.lock\n/target\n");
     }
-    return {};
 }
 
 // Returns the text of whitewater.toml with the copy's folder in place of the value `raft`.
-Result<std::string> pointed_to_copy(const std::string& settings,
-                                    const scenarios::ProjectValue& raft) {
+std::string pointed_to_copy(const std::string& settings, const scenarios::ProjectValue& raft) {
     // A comment may have the same name, so the parser decides which occurrence is the value.
     for (std::size_t start = settings.find(raft.text); start != std::string::npos;
          start = settings.find(raft.text, start + 1)) {
@@ -66,22 +62,20 @@ Result<std::string> pointed_to_copy(const std::string& settings,
         const auto project = scenarios::parse_project(candidate, scenarios::project_file);
         if (project && project.value().raft.text == own_adapter_folder) return candidate;
     }
-    return raft.mistake(fmt::format("write \"{}\" without escapes, and try again", raft.text));
+    refuse(raft.mistake(fmt::format("write \"{}\" without escapes, and try again", raft.text)));
 }
 
 // Returns a copy of the shipped adapter that `settings`, the text of whitewater.toml, names. The
 // last file is that text, changed to name the copy.
-Result<NewProject> project_with_copy(const std::string& settings) {
-    const auto parsed = scenarios::parse_project(settings, scenarios::project_file);
-    if (!parsed) return parsed.errors();
-    const scenarios::ProjectValue& raft = parsed->raft;
+NewProject project_with_copy(const std::string& settings) {
+    const scenarios::ProjectValue raft =
+        or_refuse(scenarios::parse_project(settings, scenarios::project_file)).raft;
     if (!raft.text.starts_with('@'))
-        return about(scenarios::project_file,
-                     "it names no bundled adapter such as \"@etcd\", so there is nothing to copy");
+        refuse(scenarios::project_file,
+               "it names no bundled adapter such as \"@etcd\", so there is nothing to copy");
     const Result<rafts::LibraryManifest> library = rafts::manifest_of(raft.text);
-    if (!library) return raft.mistake(library.errors().front().message);
-    const Result<std::string> new_settings = pointed_to_copy(settings, raft);
-    if (!new_settings) return new_settings.errors();
+    if (!library) refuse(raft.mistake(library.errors().front().message));
+    const std::string new_settings = pointed_to_copy(settings, raft);
 
     NewProject project{
         .about = fmt::format("This project now has its own copy of {}. Upgrades of Whitewater "
@@ -91,31 +85,24 @@ Result<NewProject> project_with_copy(const std::string& settings) {
                        fmt::format("Port those files in {}.", own_adapter_folder),
                        "Commit that folder and whitewater.toml together with your change."},
         .guide = "libraries.md"};
-    const Result<void> copied = add_copies(library->folder, own_adapter_folder, project);
-    if (!copied) return copied.errors();
-    project.files.emplace_back(scenarios::project_file, *new_settings);
+    add_copies(library->folder, own_adapter_folder, project);
+    project.files.emplace_back(scenarios::project_file, new_settings);
     return project;
 }
 
 }  // namespace
 
-Result<NewProject> plan_own_adapter() {
+NewProject plan_own_adapter() {
     std::error_code none;
-    if (fs::exists(fs::symlink_status(scenarios::project_file, none))) {
-        const Result<std::string> settings = scenarios::read_small_file(scenarios::project_file);
-        if (!settings) return settings.errors();
-        return project_with_copy(*settings);
-    }
-    const Result<std::optional<rafts::LibraryManifest>> library = recognize_library();
-    if (!library) return library.errors();
-    if (!*library)
-        return about("--own-adapter",
-                     "this folder has no whitewater.toml, and is not a checkout of a library that "
-                     "'whitewater list --rafts' names; go to the top of your project");
-    Result<NewProject> project = plan_project("", SkeletonKind::usual);
-    if (!project) return project;
+    if (fs::exists(fs::symlink_status(scenarios::project_file, none)))
+        return project_with_copy(or_refuse(scenarios::read_small_file(scenarios::project_file)));
+    if (!recognize_library())
+        refuse("--own-adapter",
+               "this folder has no whitewater.toml, and is not a checkout of a library that "
+               "'whitewater list --rafts' names; go to the top of your project");
+    const NewProject project = plan_project("", SkeletonKind::usual);
     // with_settings() has added whitewater.toml as the last file.
-    const TextPairs& files = project->files;
+    const TextPairs& files = project.files;
     const bool has_copy = files.size() > 1;  // a renamed Go module always gets one
     return has_copy ? project : project_with_copy(files.back().second);
 }

@@ -15,6 +15,7 @@
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/project/keep/describe_bug.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -72,13 +73,11 @@ std::string toml_text(const std::string& text) {
 }
 
 // Returns the text of the project's file with one more [[known]] entry, for `folder`. It appends
-// text, so the user's comments and line endings stay. It parses the result, and returns an error if
+// text, so the user's comments and line endings stay. It parses the result, and ends the command if
 // that is no valid project.
-Result<std::string> project_file_with_entry(const scenarios::Project& project,
-                                            const std::string& folder, const KeepRequest& request) {
-    Result<std::string> text = scenarios::read_small_file(project.file);
-    if (!text) return text;
-    std::string& toml = *text;
+std::string project_file_with_entry(const scenarios::Project& project, const std::string& folder,
+                                    const KeepRequest& request) {
+    std::string toml = or_refuse(scenarios::read_small_file(project.file));
     const std::string path = fs::proximate(folder, project.path_of("."));
     std::vector<std::string> lines{"", "[[known]]", "failure = " + toml_text(path),
                                    "reason  = " + toml_text(request.reason)};
@@ -87,8 +86,8 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
     if (!toml.empty() && !toml.ends_with('\n')) toml += line_end;
     for (const std::string& line : lines) toml += line + line_end;
     const Result<scenarios::Project> extended = scenarios::parse_project(toml, project.file);
-    if (extended) return text;
-    return about(project.file, "cannot append an entry [[known]]: " + extended.errors()[0].message);
+    if (extended) return toml;
+    refuse(project.file, "cannot append an entry [[known]]: " + extended.errors()[0].message);
 }
 
 // Removes the temporary folders of write_folder(), including those that a killed process has left.
@@ -129,17 +128,17 @@ bool add_missing(const scenarios::FailureFolder& folder, const PortableFiles& fi
     });
 }
 
-// Returns an error if `whitewater test` couldn't repeat the failure of this folder in the project.
-Result<void> check_fit(const scenarios::Project& project, const KeptExample& example,
-                       const std::string& folder) {
+// Refuses the failure of this folder if `whitewater test` couldn't repeat it in the project.
+void check_fit(const scenarios::Project& project, const KeptExample& example,
+               const std::string& folder) {
     // A property or a state machine is code in the user's unit test.
     if (const auto saved = campaign::read_verdict(scenarios::FailureFolder(folder)))
-        if (const auto error = campaign::error_for_property(*saved, folder)) return *error;
+        refuse_any(campaign::error_for_property(*saved, folder));
     for (const scenarios::Scenario& form : example.forms)
-        if (form.setup.application) return scenarios::missing_features(form);
-    if (!example.raft.empty() || raft_of(project).is_empty()) return {};
-    return about(folder,
-                 "this is a failure of Whitewater's own Raft, but the project has another one");
+        if (form.setup.application) refuse_any(scenarios::missing_features(form));
+    if (example.raft.empty() && !raft_of(project).is_empty())
+        refuse(folder,
+               "this is a failure of Whitewater's own Raft, but the project has another one");
 }
 
 }  // namespace
@@ -147,44 +146,39 @@ Result<void> check_fit(const scenarios::Project& project, const KeptExample& exa
 // Copies a failure's folder into the project, so that `whitewater test` reruns it, and with a
 // reason also lists it as known. If the project has this very run already, nothing is copied. If
 // the requested name is taken, the run becomes a further example of that failure.
-Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& request) {
-    const Result<KeptExample> example = scenarios::read_example(request.folder);
-    if (!example) return example.errors();
-    if (auto fits = check_fit(project, *example, request.folder); !fits) return fits;
-    const Result<std::vector<KeptFailure>> kept_failures = read_kept_failures(project);
-    if (!kept_failures) return kept_failures.errors();
+void keep_failure(const scenarios::Project& project, const KeepRequest& request) {
+    const KeptExample example = or_refuse(scenarios::read_example(request.folder));
+    check_fit(project, example, request.folder);
+    const std::vector<KeptFailure> kept_failures = or_refuse(read_kept_failures(project));
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
     remove_unfinished(parent);
-    const KeptCopy copy = copy_of(*example, *kept_failures);
+    const KeptCopy copy = copy_of(example, kept_failures);
     // The folder of the kept failure that gets this example.
     const std::string home = copy.failure != nullptr
                                  ? copy.failure->folder
-                                 : home_for_new_example(*example, request, parent);
-    const auto earlier = std::ranges::find(*kept_failures, home, &scenarios::KeptFailure::folder);
-    const bool is_known = earlier != kept_failures->end() && earlier->entry;
+                                 : home_for_new_example(example, request, parent);
+    const auto earlier = std::ranges::find(kept_failures, home, &scenarios::KeptFailure::folder);
+    const bool is_known = earlier != kept_failures.end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
     // Prepare the entry before copying anything, so that a mistake leaves the project unchanged.
-    const Result<std::string> text =
-        adds_entry ? project_file_with_entry(project, home, request) : std::string();
-    if (!text) return text.errors();
+    const std::string text = adds_entry ? project_file_with_entry(project, home, request) : "";
 
     const bool describes_bug = adds_entry || (is_known && copy.failure == nullptr);
     const PortableFiles of_bug =
-        describes_bug ? files_of_known_bug(*example, request) : PortableFiles();
-    if (host::is_interrupted()) return {};
+        describes_bug ? files_of_known_bug(example, request) : PortableFiles();
+    if (host::is_interrupted()) return;
 
     if (copy.failure == nullptr) {
         // If `home` exists, the new example goes into it, as the folder 2, 3, and so on.
         const std::string folder = first_unused_path(home, home + "/");
-        Result<PortableFiles> files = portable_files(request.folder, project, folder);
-        if (!files) return files.errors();
-        files->insert_range(of_bug);
+        PortableFiles files = or_refuse(portable_files(request.folder, project, folder));
+        files.insert_range(of_bug);
         // A failed write has already printed why, and has made the exit code nonzero.
-        if (!write_folder(parent, folder, *files)) return {};
+        if (!write_folder(parent, folder, files)) return;
         print_out("kept {} as {}\n", request.folder, folder);
     } else {
-        if (!add_missing(scenarios::FailureFolder(copy.example->folder), of_bug)) return {};
+        if (!add_missing(scenarios::FailureFolder(copy.example->folder), of_bug)) return;
         print_out("{} already has this failure\n", home);
     }
     if (is_known)
@@ -192,9 +186,8 @@ Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& 
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
         print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");
-    else if (write_output(project.file, *text))
+    else if (write_output(project.file, text))
         print_out("added it to {} as known\n", project.file);
-    return {};
 }
 
 }  // namespace whitewater::tools

@@ -16,8 +16,8 @@ struct KeepRequest {
     bool shrinks = true;  // for a known bug whose folder has no shrunk run
 };
 
-// Copies the failure into the project, and prints what it has done. If it returns mistakes, or
-// Ctrl-C ends its shrinking, nothing has changed.
-Result<void> keep_failure(const scenarios::Project& project, const KeepRequest& request);
+// Copies the failure into the project, and prints what it has done. If a mistake ends the command,
+// or Ctrl-C ends its shrinking, nothing has changed.
+void keep_failure(const scenarios::Project& project, const KeepRequest& request);
 
 }  // namespace whitewater::tools

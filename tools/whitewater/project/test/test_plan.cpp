@@ -15,6 +15,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "tools/whitewater/options/raft_choice.hpp"
+#include "tools/whitewater/support/early_exit.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -378,11 +379,9 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
 
 // Fills in the plan of a test from the project's file and the command line, and opens the Rafts.
 // Then it derives the search, which alone gets the project's `set`.
-Result<void> complete(TestPlan& plan, const Parsed& parsed) {
-    if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty()) return errors;
-    if (const auto fitted = fit_to_raft(plan.options, plan.scenarios, /*saved_by=*/"", console());
-        !fitted)
-        return fitted.errors();
+void complete(TestPlan& plan, const Parsed& parsed) {
+    refuse_any(TestPlanner(plan, parsed).read());
+    or_refuse(fit_to_raft(plan.options, plan.scenarios, /*saved_by=*/"", console()));
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
     left_out.insert_range(left_out.begin(), plan.why_untried);
@@ -402,8 +401,7 @@ Result<void> complete(TestPlan& plan, const Parsed& parsed) {
     plan.search.scenarios = {{"the swarm", ""}};
     plan.search = campaign::plan_of(searching, {}, plan.search);
     // Draw up the runs only to report their mistakes now. TestRuns relies on there being none.
-    const Result<campaign::Runs> runs = campaign::Runs::of(plan.search, searching);
-    return runs ? Result<void>() : runs.errors();
+    or_refuse(campaign::Runs::of(plan.search, searching));
 }
 
 }  // namespace whitewater::tools

@@ -52,9 +52,9 @@ struct TestPlan {
     const char* name_of_base() const { return release.empty() ? "the base" : "the release"; }
 };
 
-// Reads all files, builds the adapter, and opens it.
+// Reads all files, builds the adapter, and opens it. A mistake ends the command.
 // REQUIRES: `plan.project` is set, and its folder is the working directory.
-Result<void> complete(TestPlan& plan, const Parsed& parsed);
+void complete(TestPlan& plan, const Parsed& parsed);
 
 // Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
 // or a failure that `whitewater keep` has saved.
