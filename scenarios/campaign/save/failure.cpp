@@ -27,6 +27,7 @@ ListedFailure entry_so_far(const FailedRun& failed, const Summary& summary) {
     ListedFailure entry = summary.entry_for(failed, {&failed});
     entry.runs = 0;
     entry.folder = failed.folder;
+    read_shrunk_hint(entry);
     entry.resembles = similar_upstream_bugs(summary.plan().raft_name, entry);
     return entry;
 }

@@ -115,6 +115,12 @@ void sort_by_status(std::vector<ListedFailure>& failures,
 
 }  // namespace
 
+void read_shrunk_hint(ListedFailure& failure) {
+    const scenarios::FailureFolder folder(failure.folder);
+    if (!failure.folder.empty() && folder.has(scenarios::failure_files::shrunk))
+        failure.shrunk_hint = folder.text_of(scenarios::failure_files::shrunk_hint);
+}
+
 Urgency urgency_of(const scenarios::Finding& finding) {
     const bool is_seen =
         finding.kind.is(raft::Check::durability) || finding.verdict == Verdict::not_linearizable;
@@ -169,7 +175,7 @@ std::string abbreviated_list(const std::vector<std::string>& items, std::size_t 
 
 // Returns sentences on a failure's cause: a hint, what it needs, the harm that it leads to, and
 // where else it shows. The brief form shortens those that are less important.
-std::vector<std::string> facts_about(const ListedFailure& failure, Length length) {
+std::vector<std::string> facts_about(const ListedFailure& failure, Length length, HintOf run) {
     constexpr std::size_t one_line = 73;
     std::vector<std::string> facts;
     const auto add = [&](const std::string& opening, const std::vector<std::string>& items,
@@ -178,11 +184,9 @@ std::vector<std::string> facts_about(const ListedFailure& failure, Length length
             list_length == Length::brief ? one_line - opening.size() : SIZE_MAX;
         if (!items.empty()) facts.push_back(opening + abbreviated_list(items, room));
     };
-    // A summary explains the shrunk run, whose times, servers, and faults are not the original's.
-    const scenarios::FailureFolder folder(failure.folder);
-    const bool is_shrunk = !failure.folder.empty() && folder.has(scenarios::failure_files::shrunk);
-    const std::string hint =
-        is_shrunk ? folder.text_of(scenarios::failure_files::shrunk_hint) : failure.finding.hint;
+    const std::string& hint = run == HintOf::shrunk_run && failure.shrunk_hint
+                                  ? *failure.shrunk_hint
+                                  : failure.finding.hint;
     if (!hint.empty() && !failure.was_printed) facts.push_back("Hint: " + hint);
     if (failure.upgrade) facts.push_back(to_text(*failure.upgrade));
     add("Seen with: ", failure.needs, Length::complete);

@@ -80,6 +80,8 @@ struct ListedFailure {
     // Those of `runs`, without `later_runs`, that got as far as `finding`. 0: all of them.
     std::uint64_t runs_as_far = 0;
     std::vector<RelatedRun> related{};  // the first run, and each other one that was shrunk
+    // The hint of the shrunk run in `folder`, which may be empty. nullopt: there is no such run.
+    std::optional<std::string> shrunk_hint{};
 
     // Returns "in 60 runs", or "in 1 of the 60 runs with this cause". Empty if `runs` is 0.
     std::string in_runs() const;
@@ -143,6 +145,9 @@ struct Digest {
     std::vector<UnreachedFunction> unreached{};
 };
 
+// Sets `shrunk_hint` from the failure's folder.
+void read_shrunk_hint(ListedFailure& failure);
+
 // A key for sorting failures. The lowest is the one to look at first: one that a client has seen,
 // or else the gravest.
 using Urgency = std::tuple<bool, bool, scenarios::Verdict, raft::Gravity>;
@@ -162,8 +167,13 @@ std::string title_of(const ListedFailure& failure);
 std::string later_harm_text(const ListedFailure& failure);
 
 enum class Length : std::uint8_t { brief, complete };
+// The run whose hint to give. The times, servers, and faults of a shrunk run are not the
+// original's.
+enum class HintOf : std::uint8_t { shrunk_run, original_run };
+
 // Returns what is known about the cause, as sentences: what it needs, and what it leads to.
-std::vector<std::string> facts_about(const ListedFailure& failure, Length length);
+std::vector<std::string> facts_about(const ListedFailure& failure, Length length,
+                                     HintOf run = HintOf::shrunk_run);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
 std::string abbreviated_list(const std::vector<std::string>& items, std::size_t room);
 

@@ -175,16 +175,14 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
     std::vector<ListedFailure> entries = failures_of_runs();
     if (stage == Stage::ended)
         for (const ListedFailure& problem : problems()) add_to_its_entry(problem, entries);
-    for (ListedFailure& failure : entries) add_advice_on_same_rule(total_, failure);
-    for (ListedFailure& failure : entries)
+    for (ListedFailure& failure : entries) {
+        read_shrunk_hint(failure);
+        add_advice_on_same_rule(total_, failure);
         if (!failure.is_of_bug_list && failure.resembles.empty())
             failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
-    if (const auto last_finished = plan_.declared.lab_part) {
-        for (ListedFailure& failure : entries) {
-            const std::vector<std::string> notes = scenarios::notes_for_student(
-                *last_finished, failure.finding.id, failure.needs, failure.first_run);
-            failure.notes.append_range(notes);
-        }
+        if (const auto last_finished = plan_.declared.lab_part)
+            failure.notes.append_range(scenarios::notes_for_student(
+                *last_finished, failure.finding.id, failure.needs, failure.first_run));
     }
     for (const auto& [id, group] : total_.exemptions) {
         if (!group.example.is(ExemptionKind::known)) continue;

@@ -100,9 +100,9 @@ void add_failure(const campaign::ListedFailure& failure, const campaign::Occurre
                                               : " in " + counted(there.runs, "run");
     if (!there.example.empty()) heading += ", " + there.example;
     std::vector<std::string> lines{heading + ": " + there.sentence, there.command, failure.folder};
-    campaign::ListedFailure original = failure;  // the heading is about the run before shrinking
-    original.folder.clear();
-    lines.append_range(campaign::facts_about(original, campaign::Length::brief));
+    // The heading is about the run before shrinking.
+    lines.append_range(
+        facts_about(failure, campaign::Length::brief, campaign::HintOf::original_run));
     for (const std::string& line : lines)
         if (!line.empty()) test.details += "  " + printable(line) + "\n";
 }

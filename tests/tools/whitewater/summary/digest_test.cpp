@@ -65,6 +65,19 @@ TEST(Digest, PutsTheIdsOfStepsIntoWords) {
               "Later in the same runs: a step of the scenario (await) [await.step_5c0e1f7a]");
 }
 
+TEST(Digest, GivesTheHintOfTheShrunkRunIfThereIsOne) {
+    using Facts = std::vector<std::string>;
+    campaign::ListedFailure failure;
+    failure.finding.hint = "n4 is slow";
+    EXPECT_EQ(facts_about(failure, campaign::Length::brief), Facts{"Hint: n4 is slow"});
+    failure.shrunk_hint = "n1 is slow";
+    EXPECT_EQ(facts_about(failure, campaign::Length::brief), Facts{"Hint: n1 is slow"});
+    EXPECT_EQ(facts_about(failure, campaign::Length::brief, campaign::HintOf::original_run),
+              Facts{"Hint: n4 is slow"});
+    failure.shrunk_hint = "";
+    EXPECT_EQ(facts_about(failure, campaign::Length::brief), Facts{});
+}
+
 TEST(Digest, AlignsTheTextAfterLongLabels) {
     const auto stall = make_finding(Verdict::liveness, "recovery.no_leader", "nobody was elected");
     const campaign::Digest digest{
