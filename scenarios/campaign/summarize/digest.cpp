@@ -38,6 +38,16 @@ std::string short_harm_note(const std::string& note) {
     return fmt::format("{} ({}).", opening, common_name(harm));
 }
 
+// Returns true if the ID names a step of the scenario by its hash. A crash may begin with the same
+// word, as "exit.step_down_failed" does.
+bool is_hashed_step(const std::string& id) {
+    using enum scenarios::Family;
+    constexpr std::array of_steps = {await,    assertion_step, never,     outcome,
+                                     selector, stop,           other_step};
+    return std::ranges::contains(of_steps, scenarios::finding_kind(id).family) &&
+           id.contains(".step_");
+}
+
 // Puts the IDs of failed steps into words, because the hash in "await.step_5c0e1f7a" tells a reader
 // nothing. The complete form adds the ID, for --known.
 std::vector<std::string> in_words(const std::vector<std::string>& ids, Length length) {
@@ -47,7 +57,7 @@ std::vector<std::string> in_words(const std::vector<std::string>& ids, Length le
         if (scenarios::finding_kind(id).is(scenarios::Family::outcome))
             name = "an answer that the scenario expects";
         if (length == Length::complete) name += " [" + id + "]";
-        if (!id.contains(".step_")) name = id;
+        if (!is_hashed_step(id)) name = id;
         if (!std::ranges::contains(names, name)) names.push_back(name);
     }
     return names;

@@ -65,6 +65,12 @@ TEST(Digest, PutsTheIdsOfStepsIntoWords) {
               "Later in the same runs: a step of the scenario (await) [await.step_5c0e1f7a]");
 }
 
+TEST(Digest, DoesNotTakeACrashForAStep) {
+    const campaign::ListedFailure failure{.other_ids = {"exit.step_down_failed"}};
+    EXPECT_EQ(facts_about(failure, campaign::Length::brief).front(),
+              "It also fails: exit.step_down_failed");
+}
+
 TEST(Digest, GivesTheHintOfTheShrunkRunIfThereIsOne) {
     using Facts = std::vector<std::string>;
     campaign::ListedFailure failure;
