@@ -44,7 +44,7 @@ std::uint64_t cost_limit_for(const Suspect& suspect, const RunResult& base_run) 
     return event_limit_for(suspect, base_run);
 }
 
-// Returns as much of the suspect's finding as outcome_of() needs.
+// Returns as much of the suspect's finding as is_inconclusive_about() needs.
 Finding finding_of_suspect(const Suspect& suspect) {
     return {.kind = finding_kind(suspect.id), .id = suspect.id, .at = suspect.time};
 }
@@ -70,8 +70,7 @@ std::uint64_t VersionComparison::Inquiry::cost_of(const RunResult& run) const {
 
 void VersionComparison::repeat_if_inconclusive(RaftVersion& version, const Trial& trial,
                                                const Finding& failure, RunResult& result) {
-    if (outcome_of(result, failure) == TrialOutcome::inconclusive)
-        repeater_.complete(version, trial, result);
+    if (is_inconclusive_about(result, failure)) repeater_.complete(version, trial, result);
 }
 
 // Lets the base, the version before the change, repeat each suspect's run, and returns its results.

@@ -97,11 +97,9 @@ bool has_unfinished_check(const RunResult& run, const Finding& failure) {
 
 }  // namespace
 
-TrialOutcome outcome_of(const RunResult& run, const Finding& failure) {
-    if (match_in(run, failure.id) != nullptr) return TrialOutcome::reproduced;
-    if (has_ended_before(run, failure) || has_unfinished_check(run, failure))
-        return TrialOutcome::inconclusive;
-    return TrialOutcome::not_reproduced;
+bool is_inconclusive_about(const RunResult& run, const Finding& failure) {
+    return match_in(run, failure.id) == nullptr &&
+           (has_ended_before(run, failure) || has_unfinished_check(run, failure));
 }
 
 bool has_reached_a_limit(const RunResult& run) {

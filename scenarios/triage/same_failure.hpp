@@ -5,7 +5,6 @@
 // versions, the symptom's ID may differ in two ways, which this file knows.
 #pragma once
 
-#include <cstdint>
 #include <set>
 #include <string>
 #include <utility>
@@ -45,16 +44,9 @@ class FailureMatcher {
     std::set<std::pair<std::string, std::string>> equivalent_crash_ids_;
 };
 
-// The answer to the one question of triage: does this version reproduce this failure in this run?
-
-enum class TrialOutcome : std::uint8_t {
-    reproduced,
-    not_reproduced,
-    inconclusive,  // another failure or a limit of ours ended the run before it could tell
-};
-
-// Returns what the run shows about `failure`, a finding from another run of the scenario.
-TrialOutcome outcome_of(const RunResult& run, const Finding& failure);
+// Returns true if the run lacks `failure`, a finding from another run of the scenario, but another
+// failure or a limit of ours has ended it before it could tell.
+bool is_inconclusive_about(const RunResult& run, const Finding& failure);
 
 // Returns true if a limit of ours has ended the run or one of its checks.
 bool has_reached_a_limit(const RunResult& run);

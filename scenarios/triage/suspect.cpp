@@ -93,7 +93,7 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
     // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair = seeding == SeedChoice::fresh || !group.is_in_base;
     const bool is_cut_short = finding_of_change != nullptr && !is_in_base &&
-                              outcome_of(base, *finding_of_change) == TrialOutcome::inconclusive;
+                              is_inconclusive_about(base, *finding_of_change);
     const bool is_in_change =
         finding_of_change != nullptr && (is_in_base || is_fair) && !is_cut_short;
     if (is_cut_short) ++suspect.base_runs_cut_short;
