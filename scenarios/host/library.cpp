@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <ranges>
 #include <string_view>
 #include <system_error>
 
@@ -53,9 +54,7 @@ std::string hint_for(std::string_view name, const Words& names) {
         by_last_part.emplace(folder, folder);
         by_last_part.emplace(last_part(known), known);
     }
-    std::vector<std::string_view> candidates;
-    candidates.reserve(by_last_part.size());
-    for (const auto& [part, known] : by_last_part) candidates.push_back(part);
+    const std::vector<std::string_view> candidates(std::from_range, std::views::keys(by_last_part));
     const std::string_view found = scenarios::closest(last_part(name), candidates);
     if (found.empty()) return "; 'whitewater list' prints all names";
     return fmt::format("; did you mean '@{}'?", by_last_part[found]);

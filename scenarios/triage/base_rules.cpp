@@ -154,7 +154,6 @@ void FailureClassifier::repeat_with_base() {
 void FailureClassifier::decide_rest() {
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences = frequent_consequences();
     std::vector<Suspect*> suspects;
-    suspects.reserve(consequences.size());
     for (auto& [consequence, origin] : consequences) suspects.push_back(&consequence);
     base_->comparison.add(suspects);
     // Further trials are only worth their time while they can still save the test.

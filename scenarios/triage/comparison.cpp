@@ -78,7 +78,6 @@ void VersionComparison::repeat_if_inconclusive(RaftVersion& version, const Trial
 // and the expected cost of the further runs that will decide it.
 std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspects) {
     std::vector<Trial> trials;
-    trials.reserve(suspects.size());
     for (const Suspect* suspect : suspects)
         trials.push_back({.run = suspect->run,
                           .known = suspect->known,
@@ -165,7 +164,6 @@ void VersionComparison::probe(Inquiry inquiry, EarlyEvidence& evidence) {
 
 void VersionComparison::decide_rest(const SuspectTest& needs_verdict) {
     std::vector<Suspect*> suspects;
-    suspects.reserve(inquiries_.size());
     for (const Inquiry& inquiry : inquiries_) suspects.push_back(inquiry.suspect);
     Scoreboard board(suspects);
     for (const Inquiry& inquiry : inquiries_)

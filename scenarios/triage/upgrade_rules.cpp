@@ -38,7 +38,6 @@ class SharedTrials final : public RaftVersion {
             done_.emplace(key(trial), std::move(result));
 
         std::vector<RunResult> results;
-        results.reserve(trials.size());
         for (const Trial& trial : trials) results.push_back(done_.at(key(trial)));
         return results;
     }

@@ -16,6 +16,7 @@
 #include <system_error>
 
 #include "scenarios/adapters/transport/file_watch.hpp"
+#include "scenarios/host/files.hpp"
 #include "scenarios/host/interrupt.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
@@ -111,7 +112,6 @@ std::string short_usage() {
 
 int unknown(const std::string& word) {
     std::vector<std::string_view> names;
-    names.reserve(subcommands.size());
     for (const Subcommand& command : subcommands) names.push_back(command.name);
     std::string hint = scenarios::did_you_mean(word, names);
     if (word == "search" || word == "fuzz" || word == "swarm")
@@ -164,8 +164,7 @@ std::string lack_of_memory(const Words& words) {
         if (std::ranges::contains(outputs, words[i - 1]) ||
             (words[i] != "-" && !std::filesystem::exists(words[i], error)))
             continue;
-        std::uintmax_t size = std::filesystem::file_size(words[i], error);
-        if (error) size = 0;  // a folder or a pipe
+        const std::uintmax_t size = host::known_size_of(words[i]);
         if (!input.empty() && size <= largest) continue;
         input = words[i];
         largest = size;

@@ -344,8 +344,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     const auto worked = read_value<std::set<std::string>>(reader);
     record.has_feature_sample = notes_features(run.seed);
     if (record.has_feature_sample) record.result.figures.worked = worked;
-    for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
-        result.exemptions.push_back(std::move(each));
+    result.exemptions.append_range(read_value<std::vector<scenarios::Exemption>>(reader));
     // Count the run's wasted work only if it passed. Another Raft's known findings don't prevent
     // that, unless one is harm, such as a lost write. Otherwise, a frequent known finding would
     // hide needless work.

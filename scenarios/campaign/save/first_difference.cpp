@@ -237,7 +237,6 @@ void SideBySideAdapter::start_base(Server& server, ww_start from) {
     const std::vector<std::string> values =
         scenarios::option_values(base_.adapter.options(), settings);
     std::vector<const char*> options;
-    options.reserve(values.size());
     for (const std::string& option_value : values) options.push_back(option_value.c_str());
     from.options = options.data();
     from.option_count = static_cast<std::uint32_t>(options.size());

@@ -32,7 +32,6 @@ scenarios::Finding finding_for_title(const FoundCause& found) {
 
 std::vector<scenarios::RunList> runs_of(const std::vector<FoundCause>& causes) {
     std::vector<scenarios::RunList> groups;
-    groups.reserve(causes.size());
     for (const FoundCause& found : causes) groups.push_back(found.runs);
     return groups;
 }
@@ -61,9 +60,7 @@ RunList best_examples_first(const Summary& summary, const scenarios::FailureClas
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
     for (const FailedRun* run : summary.failed_runs()) ranked.emplace(rank(run), run);
-    RunList runs;
-    for (const auto& [run_rank, run] : ranked) runs.push_back(run);
-    return runs;
+    return {std::from_range, std::views::values(ranked)};
 }
 
 // Names the expected bugs for which an example wasn't shrunk, and says how to shrink it anyway.

@@ -58,8 +58,7 @@ const FailureDetails& PageFile::details_in(const std::string& folder) {
     return details;
 }
 
-// Writes the page. Returns what went wrong, or an empty string.
-std::string PageFile::try_to_write(const CampaignPage& page) {
+bool PageFile::write(const CampaignPage& page, host::Notifier& notifier) {
     std::error_code reported_by_commit;
     fs::create_directories(fs::path(path_).parent_path(), reported_by_commit);
     const std::string html = to_html(
@@ -67,11 +66,7 @@ std::string PageFile::try_to_write(const CampaignPage& page) {
         [this](const std::string& folder) -> const FailureDetails& { return details_in(folder); });
     host::FileWriter file(path_);
     file.write(html);
-    return file.commit();
-}
-
-bool PageFile::write(const CampaignPage& page, host::Notifier& notifier) {
-    const std::string before = std::exchange(problem_, try_to_write(page));
+    const std::string before = std::exchange(problem_, file.commit());
     if (!problem_.empty() && problem_ != before) notifier.on_lost_file(problem_);
     return problem_.empty();
 }

@@ -20,7 +20,6 @@ class PageFile {
     void forget(const std::string& folder) { details_by_folder_.erase(folder); }
 
   private:
-    std::string try_to_write(const CampaignPage& page);
     const FailureDetails& details_in(const std::string& folder);
 
     std::string path_;

@@ -104,7 +104,6 @@ class Summary {
     };
     using IsExceeded = bool (BudgetTotals::*)(const scenarios::Budget&) const;
 
-    bool is_search() const { return is_search_; }
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;

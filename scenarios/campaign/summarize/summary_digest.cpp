@@ -57,21 +57,12 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
     return known;
 }
 
-// Adds a line if a damaged server has halted, because such a run passes without that server.
-void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::string>& notes) {
-    const auto* halts = tally.exempt(ExemptionKind::halt_after_damage);
-    if (halts == nullptr) return;
-    notes.push_back(
-        fmt::format("a server with corrupt files halted in {}, which is allowed; first {}",
-                    counted(halts->runs, "run"), halts->example.what));
-}
-
-void add_lost_writes(const scenarios::Tally& tally, std::vector<std::string>& notes) {
-    const auto* losses = tally.exempt(ExemptionKind::lost_writes);
-    if (losses == nullptr) return;
-    notes.push_back(
-        fmt::format("quorum-loss recovery lost writes in {}, which is allowed; first {}",
-                    counted(losses->runs, "run"), losses->example.what));
+// Adds a line if some runs have passed despite such an event, which `what` describes.
+void add_allowed(const scenarios::Tally& tally, ExemptionKind kind, std::string_view what,
+                 std::vector<std::string>& notes) {
+    if (const auto* group = tally.exempt(kind))
+        notes.push_back(fmt::format("{} in {}, which is allowed; first {}", what,
+                                    counted(group->runs, "run"), group->example.what));
 }
 
 // Adds a problem to the entry with its ID if both concern scenarios, and else as a new entry.
@@ -241,7 +232,7 @@ std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
 // Adds short notes on what the user may want to change: scenarios that didn't run, and warnings.
 // The summary has to stay short, so it names only a few.
 void Summary::add_notes(Digest& digest) const {
-    if (is_search() && faults_.empty()) digest.notes.emplace_back("no fault took effect");
+    if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
     for (const std::string& note : plan_.upgrade_notes) digest.notes.push_back(printable(note));
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
     // change their own files, and if no scenario applies, there is no other result.
@@ -262,8 +253,10 @@ void Summary::add_notes(Digest& digest) const {
     if (scenario_warnings.size() > 1)
         digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
                                "; --verbose lists them");
-    add_halts_after_damage(total_, digest.notes);
-    add_lost_writes(total_, digest.notes);
+    add_allowed(total_, ExemptionKind::halt_after_damage, "a server with corrupt files halted",
+                digest.notes);
+    add_allowed(total_, ExemptionKind::lost_writes, "quorum-loss recovery lost writes",
+                digest.notes);
 }
 
 Digest Summary::digest(Stage stage) const {
@@ -310,7 +303,7 @@ Digest Summary::without_printed(Digest digest) const {
 // scenario about elections knows that it takes no snapshot.
 bool Summary::should_try_everything() const {
     constexpr std::size_t few = 10;
-    return is_search() || plan_.scenarios.size() + plan_.left_out.size() > few;
+    return is_search_ || plan_.scenarios.size() + plan_.left_out.size() > few;
 }
 
 // Returns true if the scenarios have asked for the feature. A request doesn't count if the

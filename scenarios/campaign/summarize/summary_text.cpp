@@ -1,6 +1,7 @@
 // Words the totals of a campaign, the details that --verbose prints, and each scenario's outcome.
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <set>
 
 #include "scenarios/campaign/summarize/summary.hpp"
@@ -91,7 +92,7 @@ std::string Summary::unjudged_budgets() const {
 std::string Summary::details() const {
     const auto name = [this](RunId run) { return run_name(run); };
     const scenarios::RunResult together = judge_whole_campaign();
-    std::string text = is_search() ? unjudged_budgets() : "";
+    std::string text = is_search_ ? unjudged_budgets() : "";
     text += features_line(plan_.declared, features_);
     for (const std::string& warning : texts_of(warnings())) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
@@ -110,9 +111,8 @@ std::string Summary::details() const {
 
 std::string Summary::figures() const {
     // Each heading of the summary is one way.
-    std::size_t ways = 0;
-    for (const ListedFailure& failure : once_for_each_run(failures_of_runs()))
-        if (failure.fails()) ++ways;
+    const auto ways =
+        std::ranges::count_if(once_for_each_run(failures_of_runs()), &ListedFailure::fails);
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
                        ways > 1 ? fmt::format(" in {} ways", ways) : "",

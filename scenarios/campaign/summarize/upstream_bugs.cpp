@@ -127,7 +127,6 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     }
     if (closest.size() > most_similar_bugs) return {};
     std::vector<SimilarBug> bugs;
-    bugs.reserve(closest.size());
     for (const auto& [title, link] : closest) bugs.push_back({title, link});
     return bugs;
 }
@@ -138,10 +137,8 @@ namespace {
 
 // REQUIRES: the sighting has an example.
 const scenarios::FailedRun& worst_example_of(const scenarios::BugSighting& sighting) {
-    const auto is_worse = [](const auto& first, const auto& second) {
-        return urgency_of(first.second.finding) < urgency_of(second.second.finding);
-    };
-    return std::ranges::min_element(sighting.examples, is_worse)->second;
+    const auto urgency = [](const auto& entry) { return urgency_of(entry.second.finding); };
+    return std::ranges::min_element(sighting.examples, {}, urgency)->second;
 }
 
 }  // namespace

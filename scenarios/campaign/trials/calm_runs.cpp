@@ -98,7 +98,6 @@ class CalmComparison {
                 if (!swarm_.base.setup.options.contains(name))
                     pilots_.push_back({{name, values[i]}});
         std::vector<Trial> trials;
-        trials.reserve(pilots_.size());
         for (std::uint64_t i = 0; i < pilots_.size(); ++i)
             trials.push_back({.run = {i, of_pilots}, .most_events = most_events_of_calm_run});
         const std::vector<RunResult> plain = base_.run({trials.front()});
@@ -171,7 +170,6 @@ class CalmComparison {
     // Chooses one example for each ID: the shortest run in which it is new.
     void compare() {
         std::vector<Suspect*> suspects;
-        suspects.reserve(suspects_.size());
         for (Suspect& suspect : suspects_) suspects.push_back(&suspect);
         scenarios::VersionComparison comparison(change_, base_, events_to_compare_calm_runs);
         comparison.add(suspects);

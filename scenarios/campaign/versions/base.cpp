@@ -487,10 +487,9 @@ OpenedRaft open_raft_of(const Project& project, rafts::Guest::Terms terms,
     return open_raft_at(raft_of(project), terms, fs::proximate(project.path_of(".")), notifier);
 }
 
-std::optional<Project> project_of(const RaftSource& raft) {
+Project project_of(const RaftSource& raft) {
     const Result<Project> project = project_here();
-    if (!project || !is_raft_of(*project, raft)) return std::nullopt;
-    return *project;
+    return project && is_raft_of(*project, raft) ? *project : project_for_raft(raft);
 }
 
 // With --upgrade-from, the base is upgraded from the same version as the change.

@@ -33,8 +33,8 @@ struct Base {
 // that.
 scenarios::Project project_for_raft(const scenarios::RaftSource& raft);
 
-// Returns the project of the working directory if it names this Raft, or else nullopt.
-std::optional<scenarios::Project> project_of(const scenarios::RaftSource& raft);
+// Returns the project of the working directory if it names this Raft, or else project_for_raft().
+scenarios::Project project_of(const scenarios::RaftSource& raft);
 
 // Opens the Raft, after building it if it is a library. A program starts in `directory`.
 Result<std::shared_ptr<rafts::Guest>> open_raft_at(const scenarios::RaftSource& raft,

@@ -17,8 +17,7 @@ scenarios::Project project_that_builds(const scenarios::RaftSource& raft,
                                        const std::filesystem::path& directory) {
     const Result<scenarios::Project> there =
         scenarios::read_project((directory / scenarios::project_file).lexically_normal());
-    if (there && is_raft_of(*there, raft)) return *there;
-    return project_of(raft).value_or(project_for_raft(raft));
+    return there && is_raft_of(*there, raft) ? *there : project_of(raft);
 }
 
 // Returns a name that still means this version once "HEAD" or "main" has moved on.

@@ -132,7 +132,6 @@ IngredientKind kind_of_ingredient(std::string_view name) {
 
 std::vector<std::string_view> plain_ingredient_names() {
     std::vector<std::string_view> names;
-    names.reserve(ingredient_rows.size());
     for (const IngredientRow& row : ingredient_rows) names.push_back(row.name);
     return names;
 }

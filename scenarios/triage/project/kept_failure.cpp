@@ -158,7 +158,6 @@ Result<KeptExample> read_example(const std::string& folder) {
 Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
     const std::set<std::string> folders = folders_in(project.path_of(kept_failures_folder));
     std::vector<KeptFailure> failures;
-    failures.reserve(folders.size());
     for (const std::string& folder : folders) failures.push_back({folder});
     for (const Project::Known& entry : project.known) {
         if (!entry.failure) continue;

@@ -63,8 +63,7 @@ class ProjectParser {
             refuse_syntax(error);
         }
         if (errors_.empty()) return project_;
-        std::ranges::stable_sort(
-            errors_, [](const auto& a, const auto& b) { return a.place.line < b.place.line; });
+        std::ranges::stable_sort(errors_, {}, [](const auto& error) { return error.place.line; });
         return errors_;
     }
 

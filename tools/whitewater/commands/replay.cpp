@@ -101,7 +101,7 @@ int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
 int replay_or_debug(const Parsed& parsed, std::optional<campaign::Seeds> seed,
                     CommandOptions& options) {
     std::vector<Diagnostic> errors;
-    const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
+    const auto event = count_of(parsed, "stop-at", errors);
     const bool debugs = parsed.has("debug") || parsed.has("stop-at");
     if (debugs && (parsed.has("explain") || parsed.has("html") || parsed.has("trace")))
         errors.push_back(about("--debug", "cannot be combined with --explain, --html, or --trace"));

@@ -66,7 +66,6 @@ po::options_description trace_options() {
 std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& options) {
     std::vector<Diagnostic> errors = read_filter_options(parsed.options, options.filter);
     std::vector<std::string_view> names;
-    names.reserve(formats.size());
     for (const FormatRow& row : formats) names.push_back(row.name);
     const std::string list = fmt::format("{}", fmt::join(names, ", "));
     if (parsed.files.size() > 1) errors.push_back(about("trace", "convert one trace at a time"));

@@ -55,8 +55,7 @@ void check_size_of_journals(const Words& names) {
     constexpr std::uintmax_t most_bytes = std::uintmax_t{1} << 30;
     std::uintmax_t bytes = 0;
     for (const std::string& name : names) {
-        std::error_code unknown;
-        if (const std::uintmax_t size = fs::file_size(name, unknown); !unknown) bytes += size;
+        bytes += host::known_size_of(name);
         if (bytes > most_bytes)
             refuse(name,
                    "with this one, the journals exceed the limit of 1 GiB; cut the last "

@@ -37,13 +37,12 @@ void read_limits(const Parsed& parsed, campaign::SimulationOptions& options,
                  std::vector<Diagnostic>& errors) {
     constexpr std::uint64_t max_jobs = 1'000;
     options.jobs = workers::available_cores();
-    if (const auto jobs = parsed.has("jobs") ? count_of(parsed, "jobs", errors) : std::nullopt) {
+    if (const auto jobs = count_of(parsed, "jobs", errors)) {
         if (*jobs == 0 || *jobs > max_jobs)
             errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
         options.jobs = static_cast<unsigned>(*jobs);
         rafts::jobs_of_builds = options.jobs;  // without --jobs, each build tool chooses for itself
     }
-    if (!parsed.has("max-events")) return;
     options.saved.max_events = count_of(parsed, "max-events", errors);
     if (options.saved.max_events == 0)
         errors.push_back(about("--max-events", "must be at least 1"));

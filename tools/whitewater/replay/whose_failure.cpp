@@ -118,9 +118,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
     // its whole budget of events on that failure, so this needs a larger one.
     constexpr std::uint64_t budgets = 4;
-    const scenarios::RaftSource source = options.source();
-    const Project project =
-        campaign::project_of(source).value_or(campaign::project_for_raft(source));
+    const Project project = campaign::project_of(options.source());
     const Result<campaign::Base> opened = campaign::open_base(base, project, options, console());
     if (!opened) return opened.errors();
     options.base = opened->guest;

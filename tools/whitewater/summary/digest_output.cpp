@@ -28,13 +28,11 @@ namespace {
 void append_to_step_summary(const std::string& file, const std::string& markdown) {
     constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
     std::error_code ignored;
-    const Result<Bytes> earlier = std::filesystem::exists(file, ignored)
-                                      ? host::read_file(file, limit)
-                                      : Result<Bytes>(Bytes());
+    const Result<std::string> earlier =
+        std::filesystem::exists(file, ignored) ? host::read_text(file, limit) : "";
     if (!earlier)
         return print_unwritten("cannot add to " + file + ": " + earlier.errors().front().message);
-    std::string text(as_text(*earlier));
-    text += (text.empty() ? "" : "\n\n") + markdown;
+    const std::string text = *earlier + (earlier->empty() ? "" : "\n\n") + markdown;
     if (text.size() >= limit)
         return print_unwritten("cannot add to " + file + ": GitHub's limit is 1 MiB");
     write_output(file, text);

@@ -146,7 +146,8 @@ Words texts_of(const Parsed& parsed, const char* option) {
 
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
                                       std::vector<Diagnostic>& errors) {
-    const auto count = scenarios::read_count(parsed.options[option].as<std::string>());
+    if (!parsed.has(option)) return std::nullopt;
+    const auto count = scenarios::read_count(text_of(parsed, option));
     if (!count.value) errors.push_back(about(fmt::format("--{}", option), count.problem));
     return count.value;
 }

@@ -65,7 +65,7 @@ std::string text_of(const Parsed& parsed, const char* option);
 Words texts_of(const Parsed& parsed, const char* option);
 
 // Returns the value of the option. If it is not a whole number, adds an error and returns nullopt.
-// REQUIRES: the option is a string, and was given or has a default.
+// Returns nullopt, too, if it wasn't given and has no default. REQUIRES: the option is a string.
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,
                                       std::vector<Diagnostic>& errors);
 

@@ -58,7 +58,6 @@ std::vector<campaign::ListedFailure> ChangeSummary::list_excused() {
             groups[{compared.suspect.attribution, compared.failure.finding.id}].push_back(
                 &compared);
     std::vector<campaign::ListedFailure> entries;
-    entries.reserve(groups.size());
     for (const auto& [key, failures] : groups) entries.push_back(entry_for(failures));
     return entries;
 }

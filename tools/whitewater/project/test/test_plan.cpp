@@ -336,9 +336,7 @@ class TestPlanner {
         if (!base) summarize_failed_build("the base", base.errors().front());
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();
-            return;
-        }
-        if (const std::optional<campaign::Base> opened = checked(std::move(base), base_)) {
+        } else if (const std::optional<campaign::Base> opened = checked(std::move(base), base_)) {
             // Otherwise, a change that breaks a student's persist() would only skip part C, and
             // pass.
             if (last_finished_part(options_.simulation.raft()) <

@@ -114,8 +114,8 @@ struct ChangeCoverage {
     bool lacks_crashes = false;  // a crash has lost the counters of its run
 
     std::size_t uncalled() const {
-        const auto is_uncalled = [](const auto& function) { return !function.was_called; };
-        return static_cast<std::size_t>(std::ranges::count_if(unreached, is_uncalled));
+        return static_cast<std::size_t>(
+            std::ranges::count(unreached, false, &campaign::UnreachedFunction::was_called));
     }
 };
 
