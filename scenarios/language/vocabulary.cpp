@@ -6,18 +6,29 @@
 
 namespace whitewater::scenarios {
 
+template <class E>
+struct Vocabulary;
+
+template <class E>
+std::span<const Entry<E>> entries() {
+    return Vocabulary<E>::table;
+}
+
+template <class E>
+std::string_view noun() {
+    return Vocabulary<E>::description;
+}
+
 // VOCABULARY(type, "noun", {"word", value}, ...) defines the words of one enumeration.
-#define VOCABULARY(E, name, ...)                                              \
+#define VOCABULARY(E, text, ...)                                              \
     template <>                                                               \
-    std::string_view noun<E>() {                                              \
-        return name;                                                          \
-    }                                                                         \
-    template <>                                                               \
-    std::span<const Entry<E>> entries<E>() {                                  \
+    struct Vocabulary<E> {                                                    \
         using enum E;                                                         \
+        static constexpr std::string_view description = text;                 \
         static constexpr auto table = std::to_array<Entry<E>>({__VA_ARGS__}); \
-        return table;                                                         \
-    }
+    };                                                                        \
+    template std::span<const Entry<E>> entries<E>();                          \
+    template std::string_view noun<E>();
 
 // The words that start with "keeps-" are aliases.
 VOCABULARY(CrashStyle, "a crash style",                                           //

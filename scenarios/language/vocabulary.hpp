@@ -18,40 +18,17 @@ struct Entry {
 };
 
 // Returns the words for an enumeration, and what messages call such a word ("a crash style").
-// vocabulary.cpp specializes both for each enumeration that has words.
+// vocabulary.cpp instantiates both for each enumeration that has words.
 template <class E>
 std::span<const Entry<E>> entries();
 template <class E>
 std::string_view noun();
 
-// Declared here so that other files use the specializations.
-#define WHITEWATER_VOCABULARY(E)            \
-    template <>                             \
-    std::span<const Entry<E>> entries<E>(); \
-    template <>                             \
-    std::string_view noun<E>();
-WHITEWATER_VOCABULARY(CrashStyle)
-WHITEWATER_VOCABULARY(ReadMethod)
-WHITEWATER_VOCABULARY(LatencyShape)
-WHITEWATER_VOCABULARY(LivenessScope)
-WHITEWATER_VOCABULARY(Pick)
-WHITEWATER_VOCABULARY(Comparison)
-WHITEWATER_VOCABULARY(MessageKind)
-WHITEWATER_VOCABULARY(ReplyAnswer)
-WHITEWATER_VOCABULARY(FaultKind)
-WHITEWATER_VOCABULARY(Role)
-WHITEWATER_VOCABULARY(Presence)
-WHITEWATER_VOCABULARY(Direction)
-WHITEWATER_VOCABULARY(MessageRule::Effect)
-WHITEWATER_VOCABULARY(CrashAt::Moment)
-WHITEWATER_VOCABULARY(CrashAt::IoAction)
-WHITEWATER_VOCABULARY(DiskFails::Operation)
-WHITEWATER_VOCABULARY(DiskRots::Area)
-WHITEWATER_VOCABULARY(Watch::Demand)
-WHITEWATER_VOCABULARY(OperationKind)
-WHITEWATER_VOCABULARY(Outcome::Kind)
-WHITEWATER_VOCABULARY(Feature)
-#undef WHITEWATER_VOCABULARY
+// The words for features come from their table, so features.cpp defines these.
+template <>
+std::span<const Entry<Feature>> entries<Feature>();
+template <>
+std::string_view noun<Feature>();
 
 // Returns the canonical word for `value`. REQUIRES: there is one.
 template <class E>
