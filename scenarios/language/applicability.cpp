@@ -118,8 +118,7 @@ std::vector<UnmetLine> unmet_clauses(const Scenario& scenario, const std::set<Fe
     std::vector<UnmetLine> lines;
     for (const Step& step : scenario.steps)
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (UnmetLine& line : unmet_clauses_of(*chaos, scenario, lacking))
-                lines.push_back(std::move(line));
+            lines.append_range(unmet_clauses_of(*chaos, scenario, lacking));
     return lines;
 }
 

@@ -13,10 +13,6 @@ namespace {
 
 using enum Feature;
 
-bool is_request(const Step& step) {
-    return std::holds_alternative<Administration>(step.action);
-}
-
 void add_requests_of_chaos(const Scenario& scenario, std::set<Feature>& used) {
     for (const Step& step : scenario.steps) {
         const auto* chaos = std::get_if<Chaos>(&step.action);
@@ -54,7 +50,8 @@ bool writes(const Scenario& scenario, Setting setting) {
 std::set<Feature> requirements_of(const Scenario& scenario) {
     std::set<Feature> used = scenario.setup.requirements.value_or(std::set<Feature>());
     for (const RowUse& use : needs_of_lines(scenario))
-        if (use.step == nullptr || is_request(*use.step)) used.insert(*use.row->need);
+        if (use.step == nullptr || std::holds_alternative<Administration>(use.step->action))
+            used.insert(*use.row->need);
     add_requests_of_chaos(scenario, used);
     return used;
 }

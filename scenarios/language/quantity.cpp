@@ -1,6 +1,8 @@
 // Reads decimal numbers exactly, without floating point.
 #include "scenarios/language/quantity.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "sim/base/text.hpp"
@@ -58,7 +60,7 @@ struct Unit {
 constexpr Unit duration_units[] = {{"us", 0},      {"ms", 3},    {"s", 6},
                                    {"min", 6, 60}, {"m", 6, 60}, {"h", 6, 3600}};
 
-constexpr struct {
+constexpr struct SizeUnit {
     std::string_view name;
     std::uint64_t bytes;
 } size_units[] = {{"MiB", std::uint64_t{1024} * 1024}, {"KiB", 1024}, {"B", 1}};
@@ -68,11 +70,8 @@ constexpr std::uint64_t largest_size = 1024ULL * 1024 * 1024;
 }  // namespace
 
 bool is_unit(std::string_view word) {
-    for (const Unit& unit : duration_units)
-        if (word == unit.name) return true;
-    for (const auto& unit : size_units)
-        if (word == unit.name) return true;
-    return word == "%";
+    return word == "%" || std::ranges::contains(duration_units, word, &Unit::name) ||
+           std::ranges::contains(size_units, word, &SizeUnit::name);
 }
 
 Quantity<Duration> read_duration(std::string_view word) {

@@ -49,11 +49,9 @@ struct Scenario {
 
 // Returns the scenario that `text` describes, or its mistakes in the order of the lines. Lists at
 // most 20 mistakes and then says how many more there are. Accepts any bytes and never throws.
-Result<Scenario> parse(std::string_view text, std::string file_name);
-
-// Does the same, but lets `change` override the setup before the steps are checked against it.
+// `change` may override the setup before the steps are checked against it.
 Result<Scenario> parse(std::string_view text, std::string file_name,
-                       const std::function<void(Setup&)>& change);
+                       const std::function<void(Setup&)>& change = {});
 
 // Returns the canonical text, including comments. For every scenario `s` that parse() can return,
 // parse(print(s)) == s. Prints a setup line if the source has it or if it changes a default.
@@ -69,6 +67,9 @@ void label(Scenario& scenario);
 
 // Returns the place of `spot` in the scenario's file.
 Place place_of(const Scenario& scenario, const Spot& spot);
+// Returns the spot of the last setup line that has this setting. Its line is 0 if there is none.
+Spot spot_of(const Scenario& scenario, Setting setting);
+
 // Returns a diagnostic at `spot` that quotes the source line.
 Diagnostic diagnostic_at(const Scenario& scenario, const Spot& spot, std::string message);
 

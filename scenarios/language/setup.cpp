@@ -31,6 +31,13 @@ void copy_value(const SettingRow& from, const SettingRow& to) {
     std::visit([&from](auto* value) { *value = *std::get<decltype(value)>(from.field); }, to.field);
 }
 
+void copy_settings(const std::set<Setting>& settings, Setup from, Setup& to) {
+    const SettingRows given = setting_rows(from);
+    const SettingRows rows = setting_rows(to);
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        if (settings.contains(rows[i].setting)) copy_value(given[i], rows[i]);
+}
+
 DEFINE_SPECIAL_MEMBERS(Setup);
 
 }  // namespace whitewater::scenarios

@@ -120,7 +120,6 @@ struct SettingRow {
     struct Guests {
         std::optional<Feature> need{};
         std::optional<Feature> if_off{};  // replaces `need` for the value "off"
-        bool only_tunes = false;  // only affects speed; a step that relies on it must say so
     };
     enum class Shrinker { resets_it, keeps_it };
     // How the swarm, guests, and the shrinker treat the setting.
@@ -307,6 +306,9 @@ bool is_changed(const SettingRow& row);
 // Sets the value that a row points to, from the same row for another setup.
 void copy_value(const SettingRow& from, const SettingRow& to);
 
+// Gives `to` the values that these settings have in `from`.
+void copy_settings(const std::set<Setting>& settings, Setup from, Setup& to);
+
 // The parts of the table.
 namespace setting_table {
 
@@ -316,9 +318,6 @@ using enum SettingRow::Among;
 using enum SettingRow::Shrinker;
 
 inline constexpr SettingRow::Guests only_ours{Feature::own_raft};
-constexpr SettingRow::Guests tuning(Feature need) {
-    return {.need = need, .only_tunes = true};
-}
 
 // clang-format off
 inline SettingRows of_cluster(Setup& s) {
@@ -360,14 +359,14 @@ inline SettingRows of_raft(RaftSettings& r) {
          {.swarm = {1, "off 1 1 2 5 5 20", with_snapshots, "every"},
           .guests = {Feature::snapshots}}},
         {raft_keep, "raft keep", &r.keep, {plain, "the number of entries to keep"},
-         {.swarm = {1, "0 0 1 3 10", with_snapshots}, .guests = tuning(Feature::keep)}},
+         {.swarm = {1, "0 0 1 3 10", with_snapshots}, .guests = {Feature::keep}}},
         {raft_chunk, "raft chunk", &r.chunk, {size, "a chunk"},
          {.swarm = {2, "1B 16B 40B 40B 100B 100B", with_snapshots}, .guests = {Feature::chunk}}},
         {raft_batch, "raft batch", &r.batch, {positive, "the batch size", 1'000'000},
-         {.swarm = {3, "1 1 2 5"}, .guests = tuning(Feature::batch)}},
+         {.swarm = {3, "1 1 2 5"}, .guests = {Feature::batch}}},
         {raft_inflight, "raft inflight", &r.inflight,
          {positive, "the number of messages in flight", 1'000'000},
-         {.swarm = {3, "1 1 2 5"}, .guests = tuning(Feature::inflight)}},
+         {.swarm = {3, "1 1 2 5"}, .guests = {Feature::inflight}}},
         {raft_inflight_bytes, "raft inflight-bytes", &r.inflight_bytes, {size, "a window"},
          {.swarm = {10, "1B 200B"}, .guests = only_ours}},
         {raft_uncommitted, "raft uncommitted", &r.uncommitted,
@@ -377,11 +376,11 @@ inline SettingRows of_raft(RaftSettings& r) {
         {raft_drift_bound, "raft drift-bound", &r.drift_bound, {plain, "the drift bound", 50},
          {.swarm = {1, "1% 1% 10% 50%", with_leases, "bound"}}},
         {raft_yields, "raft yields", &r.yields, {},
-         {.swarm = {3, "10% 50%", with_threads}, .guests = tuning(Feature::threads)}},
+         {.swarm = {3, "10% 50%", with_threads}, .guests = {Feature::threads}}},
         {raft_stalls, "raft stalls", &r.stalls, {},
-         {.swarm = {2, "1% 3% 10%", with_threads}, .guests = tuning(Feature::threads)}},
+         {.swarm = {2, "1% 3% 10%", with_threads}, .guests = {Feature::threads}}},
         {raft_longest_stall, "raft longest-stall", &r.longest_stall, {positive, "a stall"},
-         {.guests = tuning(Feature::threads)}},
+         {.guests = {Feature::threads}}},
     };
 }
 

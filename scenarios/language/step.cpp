@@ -23,10 +23,7 @@ bool operator==(const Action& a, const ActionVariant& b) {
 void ServerSettings::apply_to(Setup& setup) const {
     Setup values;
     values.raft = raft;
-    const SettingRows given = setting_rows(values);
-    const SettingRows rows = setting_rows(setup);
-    for (std::size_t i = 0; i < rows.size(); ++i)
-        if (written.contains(rows[i].setting)) copy_value(given[i], rows[i]);
+    copy_settings(written, std::move(values), setup);
     for (const auto& [name, value] : options) setup.options[name] = value;
 }
 

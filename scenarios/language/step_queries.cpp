@@ -1,4 +1,4 @@
-// Lists the selectors of each kind of fault.
+// Lists the selectors of each kind of fault, and the kinds of messages that faults select.
 #include "scenarios/language/step_queries.hpp"
 
 #include <type_traits>
@@ -32,6 +32,22 @@ struct Selectors {
 };
 
 }  // namespace
+
+std::set<MessageKind> message_kinds_in(const Scenario& scenario, Precautions precautions) {
+    std::set<MessageKind> kinds;
+    const auto add = [&](const auto* on_links, bool is_precaution) {
+        if (on_links != nullptr && (!is_precaution || precautions == Precautions::included))
+            kinds.insert(on_links->message_kind);
+    };
+    for (const Step& step : scenario.steps) {
+        if (const auto* fault = std::get_if<FaultStep>(&step.action))
+            add(std::get_if<OnLinks>(&fault->fault), fault->is_precaution);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& clause : chaos->clauses)
+                add(std::get_if<ChaosOnLinks>(&clause.action), clause.is_precaution);
+    }
+    return kinds;
+}
 
 std::vector<const Selector*> selectors_of(const FaultStep& step) {
     return std::visit(Selectors<const Selector>{}, step.fault);

@@ -1,6 +1,7 @@
 // Questions about a scenario's steps that the parser, the runner, and the shrinker share.
 #pragma once
 
+#include <set>
 #include <variant>
 #include <vector>
 
@@ -45,6 +46,11 @@ inline bool can_be_quality(const Action& action) {
     return std::holds_alternative<Expect>(action) || std::holds_alternative<Watch>(action) ||
            std::holds_alternative<Elect>(action);
 }
+
+// Returns the kinds of messages that the faults of steps and of chaos clauses select. A precaution
+// is a fault with `just in case`.
+enum class Precautions { included, skipped };
+std::set<MessageKind> message_kinds_in(const Scenario& scenario, Precautions precautions);
 
 // Returns the selectors in the order in which the step names them. A runner must resolve them
 // together, because `rest` depends on the others.

@@ -129,10 +129,8 @@ class MemberFollower {
     // Appends the rows that the step has because of the steps before it, such as "add after a wipe"
     // or "one voter". Some Rafts don't support those cases. Call it for each step in order.
     void add_rows(const Step& step, StepRows& rows) {
-        if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on = std::get_if<OnMachines>(&fault->fault);
-                on && is_permanent(on->fault))
-                wiped_.push_back(on->who);
+        if (const auto* on = fault_in<OnMachines>(step.action); on && is_permanent(on->fault))
+            wiped_.push_back(on->who);
         // Go on only for a change of members. `snapshot` and the kinds after it change none.
         const auto* request = std::get_if<Administration>(&step.action);
         if (request != nullptr && request->kind == Kind::force_cluster) is_certain_ = false;
@@ -184,9 +182,7 @@ class MemberFollower {
 
 void add_needs_of_setup(const Scenario& scenario, std::vector<RowUse>& uses) {
     const auto add = [&](std::string_view name, Setting setting) {
-        RowUse& use = uses.emplace_back(RowUse{&step_row(name), {}, "", nullptr});
-        for (const SetupLine& line : scenario.source.setup)
-            if (line.settings.contains(setting)) use.place = line.at;
+        uses.push_back({&step_row(name), spot_of(scenario, setting), "", nullptr});
     };
     const Setup& setup = scenario.setup;
     if (setup.nodes == 1) add("one voter", Setting::nodes);

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <charconv>
-#include <sstream>
 
 #include "sim/base/text.hpp"
 #include "sim/base/words.hpp"
@@ -31,8 +30,8 @@ std::string in_one_line(const test::detail::Objection& assertion) {
     constexpr std::size_t most_bytes = 1'000;
     std::string text =
         assertion.file.empty() ? "" : "in " + place_text(assertion.file, assertion.line) + ":";
-    std::istringstream words(assertion.message);
-    for (std::string word; words >> word;) text += (text.empty() ? "" : " ") + word;
+    for (const std::string_view word : parts_between(assertion.message))
+        text.append(text.empty() ? "" : " ").append(word);
     return cut_to(printable(text), most_bytes);
 }
 

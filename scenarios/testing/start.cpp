@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
@@ -16,12 +17,6 @@ namespace {
 
 constexpr whitewater::Duration lifted_limit = seconds(86'400);  // a day
 
-bool has_line_for(scenarios::Setting setting, const scenarios::Scenario& scenario) {
-    return std::ranges::any_of(scenario.source.setup, [setting](const scenarios::SetupLine& line) {
-        return line.settings.contains(setting);
-    });
-}
-
 // Returns the settings of the project's `set` for which the scenario has no line.
 std::vector<std::string> open_settings(const scenarios::Scenario& scenario) {
     std::vector<std::string> settings = testing::TestProject::current().settings();
@@ -29,9 +24,8 @@ std::vector<std::string> open_settings(const scenarios::Scenario& scenario) {
         scenarios::Scenario scratch = scenario;
         std::set<scenarios::Setting> named;
         override_setup(scratch, {text}, &named);
-        return std::ranges::any_of(named, [&scenario](scenarios::Setting setting) {
-            return has_line_for(setting, scenario);
-        });
+        return std::ranges::any_of(
+            named, [&scenario](scenarios::Setting setting) { return writes(scenario, setting); });
     });
     return settings;
 }

@@ -253,8 +253,7 @@ std::vector<std::string> hints_for_failed_step(const Scenario& scenario, int lin
 std::vector<std::string> hints_for_idle_step(const Scenario& scenario, int line) {
     const auto step = step_on_line(scenario, line);
     if (step == scenario.steps.end()) return {};
-    const auto* fault = std::get_if<FaultStep>(&step->action);
-    if (fault == nullptr || !std::holds_alternative<OnLinks>(fault->fault)) return {};
+    if (fault_in<OnLinks>(step->action) == nullptr) return {};
     const auto next = std::next(step);
     if (next != scenario.steps.end() && !only_starts_something(*next)) return {};
     return {"Faults and operations without '->' take no time. To let messages flow, add:",

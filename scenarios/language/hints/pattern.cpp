@@ -11,6 +11,7 @@
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -148,13 +149,8 @@ LineWords without_punctuation(std::string word) {
 }  // namespace
 
 LineWords pieces_of(std::string_view text, char separator) {
-    LineWords pieces;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find(separator), text.size());
-        if (end > 0) pieces.emplace_back(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
-    return pieces;
+    const std::vector<std::string_view> pieces = parts_between(text, {&separator, 1});
+    return {pieces.begin(), pieces.end()};
 }
 
 LineWords phrase_of(std::string_view line) {
@@ -182,8 +178,7 @@ std::string folded(std::string_view word) {
     for (const char character : word) {
         const bool follows_letter = !form.empty() && form.back() >= 'a' && form.back() <= 'z';
         if (follows_letter && (character == '-' || character == '_')) continue;
-        const bool is_capital = character >= 'A' && character <= 'Z';
-        form += is_capital ? static_cast<char>(character - 'A' + 'a') : character;
+        form += in_lower_case(character);
     }
     return form;
 }

@@ -38,17 +38,14 @@ class Schedule {
 
   private:
     void follow(const At& at, const Step& step) {
-        if (!at.base.empty()) {
-            load_left_ = {};  // it is unknown how long this waits
-            return;
-        }
+        load_left_ = {};  // it is unknown how long this waits
+        if (!at.base.empty()) return;
         const Duration time = at.time - Time{};
         if (time < now_)
             found_.push_back(
                 {step.at, fmt::format("this time has passed already, because the steps "
                                       "before take at least {}",
                                       to_text(now_))});
-        load_left_ = {};  // it is unknown how long this waits
         pass(std::max(time, now_) - now_, step);
     }
 
@@ -210,7 +207,7 @@ std::vector<Diagnostic> warnings_about(const Scenario& scenario) {
     std::vector<Warning> found;
     for (const auto part : {doubtful_words, doubtful_settings, doubtful_steps})
         if (part != doubtful_steps || !scenario.setup.is_lenient)
-            for (Warning& warning : part(scenario)) found.push_back(std::move(warning));
+            found.append_range(part(scenario));
     std::ranges::stable_sort(
         found, [](const Warning& a, const Warning& b) { return a.at.line < b.at.line; });
     if (found.size() > most_warnings + 1) {

@@ -71,8 +71,7 @@ class WordsCheck {
             before = &step;
         }
         check_first_restart();
-        for (UnwrittenValue& value : unwritten_values(scenario_))
-            warn(value.at, std::move(value.message));
+        found_.append_range(unwritten_values(scenario_));
         return std::move(found_);
     }
 
@@ -140,14 +139,12 @@ class WordsCheck {
             if (std::holds_alternative<Chaos>(step.action) ||
                 std::holds_alternative<Administration>(step.action))
                 return;
-            const auto* fault = std::get_if<FaultStep>(&step.action);
-            const auto* machines =
-                fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+            const auto* machines = fault_in<OnMachines>(step.action);
             if (machines == nullptr) continue;
             // Only the first fault of machines is judged, because it may stop a server. With `just
             // in case` or `lenient on`, a restart is allowed to have no effect.
-            if (std::holds_alternative<Restart>(machines->fault) && !fault->is_precaution &&
-                !scenario_.setup.is_lenient)
+            if (std::holds_alternative<Restart>(machines->fault) &&
+                !std::get<FaultStep>(step.action).is_precaution && !scenario_.setup.is_lenient)
                 warn(step.at,
                      fmt::format("'restart' only starts a server that is down; to reboot a "
                                  "running one, write 'kill {} for 100ms'",

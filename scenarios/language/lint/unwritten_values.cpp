@@ -127,7 +127,7 @@ class Finder {
                 if (!operation->name.empty()) named_[operation->name] = operation;
     }
 
-    std::vector<UnwrittenValue> find() {
+    std::vector<Warning> find() {
         for (const Step& step : scenario_.steps) {
             if (const Condition* condition = condition_of(step)) check(*condition);
             if (const auto* operation = std::get_if<ClientOperation>(&step.action))
@@ -244,12 +244,12 @@ class Finder {
     const Scenario& scenario_;
     Writes writes_;
     std::map<std::string_view, const ClientOperation*> named_;
-    std::vector<UnwrittenValue> found_;
+    std::vector<Warning> found_;
 };
 
 }  // namespace
 
-std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario) {
+std::vector<Warning> unwritten_values(const Scenario& scenario) {
     return Finder(scenario).find();
 }
 

@@ -24,16 +24,11 @@ std::vector<Warning> doubtful_steps(const Scenario& scenario);
 std::vector<Warning> doubtful_words(const Scenario& scenario);
 
 // Finds conditions about keys and values that no operation of the scenario writes.
-
-struct UnwrittenValue {
-    Spot at;
-    std::string message;
-};
-
+//
 // A condition about such a value is likely a typo: "never committed strandet" would always pass,
 // and "await committed strandet" would always fail. So are outcomes of a `get`, except `none`, and
 // the expected value of a `cas` that must succeed. The value of a key that is appended to can be
 // anything.
-std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario);
+std::vector<Warning> unwritten_values(const Scenario& scenario);
 
 }  // namespace whitewater::scenarios

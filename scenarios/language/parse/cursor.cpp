@@ -26,7 +26,7 @@ std::string_view words_of(Meaning meaning) {
 
 bool is_name(std::string_view word) {
     return is_letter(word[0]) && std::ranges::all_of(word, [](char c) {
-               return is_letter(c) || (c >= '0' && c <= '9') || c == '-';
+               return is_letter(c) || is_digit(c) || c == '-';
            });
 }
 
@@ -138,7 +138,13 @@ bool Cursor::number_starts() const {
 
 bool Cursor::is_defined(const Token& token, Meaning meaning) {
     const Scope::Binding* binding = scope_.find(token.text);
-    if (binding == nullptr) return false;
+    if (binding == nullptr) {
+        const int later = scope_.bound_later_on(token.text);
+        if (later > 0)
+            fail(token.at,
+                 fmt::format("'{}' is used before it is defined on line {}", token.text, later));
+        return later > 0;
+    }
     if (binding->meaning != meaning && binding->meaning != Meaning::unknown) {
         fail(token.at, fmt::format("'{}' names {}, not {}", token.text, words_of(binding->meaning),
                                    words_of(meaning)));
@@ -149,11 +155,6 @@ bool Cursor::is_defined(const Token& token, Meaning meaning) {
 std::string Cursor::defined_name(Meaning meaning) {
     const auto token = take_word("the name of " + std::string(words_of(meaning)));
     if (!token || is_defined(*token, meaning)) return token ? token->text : "";
-    if (const int later = scope_.bound_later_on(token->text); later > 0) {
-        fail(token->at,
-             fmt::format("'{}' is used before it is defined on line {}", token->text, later));
-        return "";
-    }
     const std::vector<std::string> names = scope_.names_with(meaning);
     const std::string guess = did_you_mean(token->text, {names.begin(), names.end()});
     fail(token->at, fmt::format("no earlier line defines '{}' as {}{}", token->text,

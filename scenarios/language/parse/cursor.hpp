@@ -73,7 +73,8 @@ class Cursor {
     bool number_starts() const;
     // Takes a name that an earlier line has defined with this meaning.
     std::string defined_name(Meaning meaning);
-    // Returns true if `token` is a defined name, and fails if it has another meaning.
+    // Returns true if some line defines the name `token`. Fails if that line comes later, or gives
+    // the name another meaning.
     bool is_defined(const Token& token, Meaning meaning);
     // Takes the name of an existing client: "c2".
     NodeId client();

@@ -18,8 +18,8 @@ enum class Naming { nodes, nodes_and_clients };
 
 // Reads a selector, which extends to the next keyword. `follow` lists the keywords that may come
 // next. They are used to suggest corrections, and "terms" is a keyword only if it is among them.
-Selector parse_selector(Cursor& line, Naming naming, Words follow = {});
-Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow);
+Selector parse_selector(Cursor& line, Naming naming,
+                        const std::vector<std::string_view>& follow = {});
 // Returns true if the next token can start a selector.
 bool selector_starts(const Cursor& line);
 // Returns true if the item names servers outright: "n2", "n2..n4", or a name.

@@ -2,7 +2,6 @@
 #include "scenarios/language/parse/lexer.hpp"
 
 #include <array>
-#include <charconv>
 
 #include "sim/base/text.hpp"
 
@@ -184,10 +183,8 @@ class LineLexer {
             return true;
         }
         if (letter == 'x' && at_ + 3 < text_.size()) {
-            const char* const digits = &text_[at_ + 2];
-            std::uint8_t byte = 0;
-            if (std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2) {
-                value += static_cast<char>(byte);
+            if (const auto byte = whole_number<std::uint8_t>(text_.substr(at_ + 2, 2), 16)) {
+                value += static_cast<char>(*byte);
                 advance(4);
                 return true;
             }

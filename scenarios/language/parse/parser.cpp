@@ -304,11 +304,8 @@ class Parser {
             const ServerSettings* settings = new_settings_in(step);
             if (settings != nullptr && !settings->raft.check_quorum) report(step.at, problem);
         }
-        if (raft.check_quorum) return;
-        Spot at;  // stays at line 0 if only `change_` sets this
-        for (const SetupLine& line : scenario_.source.setup)
-            if (line.settings.contains(Setting::raft_reads)) at = line.at;
-        report(at, problem);
+        // The spot has line 0 if only `change_` sets this.
+        if (!raft.check_quorum) report(spot_of(scenario_, Setting::raft_reads), problem);
     }
 
     // The line "nodes" may follow the lines that name servers.
@@ -343,10 +340,9 @@ class Parser {
         const bool is_cut_short = mistakes_.size() >= max_counted_mistakes;
         mistakes_.resize(max_mistakes);
         mistakes_.push_back(
-            {.place = {.file = scenario_.source.file, .line = 0, .column = 0},
-             .message = fmt::format("and {}{} more mistake{}", is_cut_short ? "at least " : "",
-                                    more, more == 1 ? "" : "s"),
-             .source_line = ""});
+            about(scenario_.source.file,
+                  fmt::format("and {}{} more mistake{}", is_cut_short ? "at least " : "", more,
+                              more == 1 ? "" : "s")));
         return std::move(mistakes_);
     }
 
@@ -383,10 +379,6 @@ class Parser {
 };
 
 }  // namespace
-
-Result<Scenario> parse(std::string_view text, std::string file_name) {
-    return parse(text, std::move(file_name), nullptr);
-}
 
 Result<Scenario> parse(std::string_view text, std::string file_name,
                        const std::function<void(Setup&)>& change) {

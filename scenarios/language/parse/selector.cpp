@@ -172,13 +172,11 @@ class SelectorParser {
         }
         Selector selector;
         if (line_.accept("leader")) {
-            SelectorItem leader;
+            SelectorItem& leader = selector.items.emplace_back();
             leader.pick = Pick::leader;
             leader.at = token.at;
-            selector.items.push_back(std::move(leader));
         } else {
-            SelectorParser inner(line_, Naming::nodes, follow_);
-            selector.items.push_back(inner.item());
+            selector.items.push_back(SelectorParser(line_, Naming::nodes, follow_).item());
         }
         selector.at = line_.since(token.at);
         return selector;
@@ -206,11 +204,6 @@ class SelectorParser {
     std::string bound_name(const Token& token) {
         const Scope& scope = line_.scope();
         if (line_.is_defined(token, Meaning::nodes)) return token.text;
-        if (const int later = scope.bound_later_on(token.text); later > 0) {
-            line_.fail(token.at, fmt::format("'{}' is used before it is defined on line {}",
-                                             token.text, later));
-            return "";
-        }
         if (token.text.contains(',') || token.text == "and") {
             line_.fail(
                 token.at,
@@ -249,10 +242,6 @@ bool selector_starts(const Cursor& line) {
     // Any token that doesn't start with a letter or '_' ends a selector.
     if (!line.name_starts() || is_just(line) || is_loss_of_file(line)) return false;
     return value_for<Pick>(token.text).has_value() || !is_reserved(token.text);
-}
-
-Selector parse_selector(Cursor& line, Naming naming, Words follow) {
-    return SelectorParser(line, naming, follow).parse();
 }
 
 Selector parse_selector(Cursor& line, Naming naming, const std::vector<std::string_view>& follow) {

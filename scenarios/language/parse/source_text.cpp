@@ -1,6 +1,7 @@
 // Checks that a file is text, splits it into lines, and points at places in it.
 #include <algorithm>
 #include <optional>
+#include <ranges>
 
 #include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/scenario.hpp"
@@ -87,6 +88,12 @@ Place place_of(const Scenario& scenario, const Spot& spot) {
             .line = spot.line,
             .column = spot.column,
             .length = spot.length};
+}
+
+Spot spot_of(const Scenario& scenario, Setting setting) {
+    for (const SetupLine& line : std::views::reverse(scenario.source.setup))
+        if (line.settings.contains(setting)) return line.at;
+    return {};
 }
 
 Diagnostic diagnostic_at(const Scenario& scenario, const Spot& spot, std::string message) {

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "sim/base/text.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -55,9 +57,7 @@ std::string_view closest(std::string_view word, const std::vector<std::string_vi
 
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& candidates) {
     // Our words have no capital letters.
-    std::string small(word);
-    for (char& c : small)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    const std::string small = in_lower_case(word);
     const bool is_known = std::ranges::contains(candidates, small);
     std::string_view best = is_known ? std::string_view(small) : our_word_for(word, candidates);
     if (best.empty()) best = closest(word, candidates);
@@ -147,21 +147,13 @@ constexpr Translation translations[] = {
     {"!=", "<>"},
 };
 
-bool lists(std::string_view words, std::string_view word) {
-    while (!words.empty()) {
-        const std::size_t end = std::min(words.find(' '), words.size());
-        if (words.substr(0, end) == word) return true;
-        words.remove_prefix(std::min(end + 1, words.size()));
-    }
-    return false;
-}
-
 }  // namespace
 
 std::string_view our_word_for(std::string_view word,
                               const std::vector<std::string_view>& candidates) {
     for (const Translation& translation : translations) {
-        if (!lists(translation.others, word)) continue;
+        if (!translation.others.contains(word)) continue;  // spares most rows the split
+        if (!std::ranges::contains(parts_between(translation.others), word)) continue;
         const std::string_view first = translation.ours.substr(0, translation.ours.find(' '));
         if (std::ranges::contains(candidates, first)) return translation.ours;
     }

@@ -59,14 +59,14 @@ ChaosPhrase phrase_of(const ChaosClause& clause);
 // Returns the first word of the line that sets `setting`: "nodes", "raft".
 std::string_view statement_of(Setting setting);
 // Returns the setup line that writes `settings`. REQUIRES: they all belong to one statement.
-Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings);
+Phrase phrase_of(Setup setup, const std::set<Setting>& settings);
 Phrase phrase_of(const SettingRows& rows, const std::set<Setting>& settings);
 // Returns the setup line "log n1 n2 terms 1 1 4".
 Phrase log_phrase(NodeSet owners, const std::vector<std::uint64_t>& terms);
 // Prints "terms 1 1 4".
 std::string print_terms(const std::vector<std::uint64_t>& terms);
 // Returns the settings that differ from their defaults, in the order of the reference.
-std::vector<Setting> changed_settings(const Setup& setup);
+std::vector<Setting> changed_settings(Setup setup);
 
 // Returns "n1 n2", or "n1 n2 learners n3".
 std::string print_members(NodeSet voters, NodeSet learners);

@@ -223,9 +223,8 @@ std::string_view statement_of(Setting setting) {
     check_failed("this setting has no row");
 }
 
-Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings) {
-    Setup values = setup;
-    return phrase_of(setting_rows(values), settings);
+Phrase phrase_of(Setup setup, const std::set<Setting>& settings) {
+    return phrase_of(setting_rows(setup), settings);
 }
 
 Phrase phrase_of(const SettingRows& rows, const std::set<Setting>& settings) {
@@ -260,10 +259,9 @@ Phrase log_phrase(NodeSet owners, const std::vector<std::uint64_t>& terms) {
     return {"log", text + print_terms(terms), ""};
 }
 
-std::vector<Setting> changed_settings(const Setup& setup) {
+std::vector<Setting> changed_settings(Setup setup) {
     std::vector<Setting> changed;
-    Setup values = setup;
-    for (const SettingRow& row : setting_rows(values))
+    for (const SettingRow& row : setting_rows(setup))
         if (row.setting != Setting::log && is_changed(row) &&
             (changed.empty() || changed.back() != row.setting))
             changed.push_back(row.setting);
