@@ -135,9 +135,9 @@ void RunLoop::report_if_nothing_failed() {
     const bool is_complete = failures().empty() && !options_.until && !has_stalled;
     if (!scenario_.setup.is_lenient) {
         const VacuityCheck vacuity(
-            steps_.faults(), steps_.chaos_runs(), steps_.empty_steps(),
+            steps_.injector(), steps_.chaos_runs(), steps_.empty_steps(),
             {.has_adapter = options_.raft.adapter() != nullptr, .fails = options_.fail_idle});
-        report_warnings(vacuity.warnings());
+        report_warnings(steps_.injector().needless());
         if (is_complete) {
             report_warnings(vacuity.idle_faults());
             for (const Finding& finding : vacuity.vacuous()) report_step(finding);

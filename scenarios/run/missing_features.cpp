@@ -53,12 +53,10 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
                            hint_for(*setup.mutation, {bugs::names().begin(), bugs::names().end()},
                                     "list @bugs")));
     if (setup.application) {
-        Spot place;
-        for (const SetupLine& line : scenario.source.setup)
-            if (line.settings.contains(Setting::application)) place = line.at;
-        report(place, fmt::format("only a C++ test has the state machine '{}'; run that test, with "
-                                  "WHITEWATER_REPLAY=FOLDER for a saved failure",
-                                  *setup.application));
+        report(spot_of(scenario, Setting::application),
+               fmt::format("only a C++ test has the state machine '{}'; run that test, with "
+                           "WHITEWATER_REPLAY=FOLDER for a saved failure",
+                           *setup.application));
     }
     if (setup.must) {
         std::vector<std::string> checks = setup.must->alternatives;

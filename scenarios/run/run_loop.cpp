@@ -222,8 +222,7 @@ bool RunLoop::has_failed() const {
 bool RunLoop::has_reached_limit() {
     if (!limits_.is_exceeded(cluster_.world())) [[likely]]
         return false;
-    const RunLimits::Exceeded limit = limits_.exceeded(cluster_.world());
-    report(Verdict::undecided, limit.id, limit.sentence);
+    report(found_now(limits_.exceeded(cluster_.world())));
     return true;
 }
 
@@ -294,7 +293,10 @@ void RunLoop::check_liveness() {
     if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_, judge_.patience())))
         return;
     if (!passes(*check_each_member(setup, cluster_))) return;
-    if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
+    if (setup.liveness == LivenessScope::each_voter)
+        passes(*check_each_voter(setup, cluster_, judge_.patience()));
+    else if (setup.liveness > LivenessScope::off)
+        passes(*check_lasting_fault(setup, cluster_, judge_.patience()));
 }
 
 void RunLoop::check_calm() {

@@ -52,7 +52,7 @@ struct Conditions {
     const NamedValues& named;
     const std::vector<std::unique_ptr<kv::Workload>>& loads;
     const MessageCounts& messages;
-    const FaultCounts& faults;
+    const Injector& faults;
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs;
 
     // Returns true if the condition holds now. If one of its selectors matches nothing, it is

@@ -104,19 +104,17 @@ bool Administrator::submit_random(ChaosRequest::Kind kind, Duration lasting, Key
     return has_leader;
 }
 
-const char* Administrator::take_snapshot(NodeId id) {
-    if (cluster_.view(id).applied == raft::Index{}) return "has applied nothing";
-    announce({Kind::snapshot, NodeSet::of(id)}, cluster_);
-    cluster_.take_snapshot(id);
-    return nullptr;
-}
-
 // The trace has the seed, so the shrinker can move the step without changing what it does.
 const char* Administrator::operate(NodeId id, const std::string& name,
                                    std::optional<std::uint64_t> seed, Key key) {
     if (!cluster_.view(id).is_up) return "is down";
     if (cluster_.world().is_paused(id)) return "is paused";
-    if (name.empty()) return take_snapshot(id);
+    if (name.empty()) {
+        if (cluster_.view(id).applied == raft::Index{}) return "has applied nothing";
+        announce({Kind::snapshot, NodeSet::of(id)}, cluster_);
+        cluster_.take_snapshot(id);
+        return nullptr;
+    }
     if (!lacking_.contains(Feature::own_raft))
         return "runs Whitewater's own Raft, which declares no operations";
     if (!seed) seed = uniform(key.with("operation").with(id.value), 1, 999);

@@ -76,7 +76,6 @@ class Administrator : public sim::Actor {
         int lost_elections = 0;                   // that earlier tries began
     };
 
-    const char* take_snapshot(NodeId id);
     void work();
     bool advance(Job& job);
     void ask_leaders(Job& job);

@@ -146,10 +146,9 @@ bool Campaign::is_behind() const {
 }
 
 bool Campaign::knows_leader(NodeSet voters) const {
-    for (const NodeId id : voters)
-        if (id != candidate_ && (cluster_.view(id).leader != nobody || cluster_.is_leader(id)))
-            return true;
-    return false;
+    return (voters - NodeSet::of(candidate_)).any_of([&](NodeId id) {
+        return cluster_.view(id).leader != nobody || cluster_.is_leader(id);
+    });
 }
 
 void Campaign::begin() {

@@ -209,7 +209,7 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
     const std::optional<FaultKind> kind = fault_kind(fault);
     if (kind && is_inert(*kind)) {
         if (!is_precaution)
-            counts_.injected(
+            injected_.push_back(
                 {*kind, 0, step.text, step.at, "faults of this kind are switched off"});
         return std::nullopt;
     }
@@ -225,13 +225,13 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
         const bool ends_its_kind =
             sim::row_of(planned).course == FaultRow::Course::repairs && kind != FaultKind::restart;
         if (kind)
-            counts_.injected({*kind, ordinal, step.text, step.at, std::move(reason), is_precaution,
-                              if_idle, ends_its_kind});
+            injected_.push_back({*kind, ordinal, step.text, step.at, std::move(reason),
+                                 is_precaution, if_idle, ends_its_kind});
         is_needless = is_needless && world.fired(ordinal) == 0;
     }
     if (is_needless && !is_precaution)
-        counts_.needless(fmt::format("'{}' had no effect at {}: {}", step.text,
-                                     to_text(world.now()), sim::row_of(plan->front()).why_idle));
+        needless(fmt::format("'{}' had no effect at {}: {}", step.text, to_text(world.now()),
+                             sim::row_of(plan->front()).why_idle));
     return std::nullopt;
 }
 
@@ -272,9 +272,9 @@ std::optional<FaultKind> fault_kind(std::string_view text) {
     return value_for<FaultKind>(word);
 }
 
-std::uint64_t FaultCounts::fired(FaultKind kind) const {
+std::uint64_t Injector::fired(FaultKind kind) const {
     std::uint64_t total = 0;
-    for (const Injected& fault : steps_)
+    for (const Injected& fault : injected_)
         if (fault.kind == kind && fault.ordinal != 0 && !fault.ends_its_kind)
             total += cluster_.world().fired(fault.ordinal);
     return total;
@@ -282,19 +282,19 @@ std::uint64_t FaultCounts::fired(FaultKind kind) const {
 
 // A step may inject several faults, such as one for each kind of message or for each round of a
 // `repeat` block. It fired if any of them did.
-std::vector<FaultCounts::Injected> FaultCounts::never_fired() const {
+std::vector<Injector::Injected> Injector::never_fired() const {
     const auto step_of = [](const Injected& fault) {
         return std::pair(fault.at.line, std::string_view(fault.step));
     };
     std::set<std::pair<int, std::string_view>> done;
-    for (const Injected& fault : steps_)
+    for (const Injected& fault : injected_)
         if (fault.ordinal != 0 && cluster_.world().fired(fault.ordinal) > 0)
             done.insert(step_of(fault));
     std::vector<Injected> idle;
     // Say `pause n1` finds n1 down in one round, and meets no message in the next. It was injected
     // once, so the step is idle for the second reason.
     for (const bool is_mild : {true, false})
-        for (const Injected& fault : steps_) {
+        for (const Injected& fault : injected_) {
             if (fault.is_precaution || (fault.if_idle != FaultRow::IfIdle::vacuous) != is_mild)
                 continue;
             if (done.insert(step_of(fault)).second) idle.push_back(fault);

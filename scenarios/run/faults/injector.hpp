@@ -19,12 +19,9 @@ std::optional<FaultKind> fault_kind(const ChaosAction& action);
 // Does the same for the first word of a step, which may be followed by the rest.
 std::optional<FaultKind> fault_kind(std::string_view text);
 
-// Counts the faults of explicit steps. Each ChaosRun counts its own.
-class FaultCounts {
+// Injects and counts the faults of explicit steps. Each ChaosRun counts its own.
+class Injector {
   public:
-    // `cluster` must outlive it.
-    explicit FaultCounts(const kv::Cluster& cluster) : cluster_(cluster) {}
-
     // A fault that a step injected.
     struct Injected {
         FaultKind kind{};
@@ -36,26 +33,10 @@ class FaultCounts {
         FaultRow::IfIdle if_idle = FaultRow::IfIdle::vacuous;
         bool ends_its_kind = false;  // such as `resume`, which is no pause that took effect
     };
-    void injected(Injected fault) { steps_.push_back(std::move(fault)); }
-    // Records a `heal` or `release` that had nothing to end, as a sentence.
-    void needless(std::string sentence) { needless_.push_back(std::move(sentence)); }
-    const std::vector<std::string>& needless() const { return needless_; }
-    std::uint64_t fired(FaultKind kind) const;
 
-    // Returns the steps that never had an effect but should have.
-    std::vector<Injected> never_fired() const;
-
-  private:
-    const kv::Cluster& cluster_;
-    std::vector<Injected> steps_;
-    std::vector<std::string> needless_;
-};
-
-class Injector {
-  public:
     // The arguments must outlive the injector.
-    Injector(kv::Cluster& cluster, const Selection& selection, FaultCounts& counts)
-        : cluster_(cluster), selection_(selection), counts_(counts) {}
+    Injector(kv::Cluster& cluster, const Selection& selection)
+        : cluster_(cluster), selection_(selection) {}
 
     // Disables faults of this kind, in order to test the vacuity check.
     void make_inert(FaultKind kind) { inert_.insert(kind); }
@@ -76,6 +57,14 @@ class Injector {
     std::optional<Unmatched> perform(const FaultStep& fault, const std::vector<NodeSet>& nodes,
                                      const Step& step, Key key);
 
+    // Records a `heal` or `release` that had nothing to end, as a sentence.
+    void needless(std::string sentence) { needless_.push_back(std::move(sentence)); }
+    const std::vector<std::string>& needless() const { return needless_; }
+
+    std::uint64_t fired(FaultKind kind) const;
+    // Returns the steps that never had an effect but should have.
+    std::vector<Injected> never_fired() const;
+
   private:
     struct Planner;
 
@@ -83,7 +72,8 @@ class Injector {
 
     kv::Cluster& cluster_;
     const Selection& selection_;
-    FaultCounts& counts_;
+    std::vector<Injected> injected_;
+    std::vector<std::string> needless_;
     std::set<FaultKind> inert_;
     sim::Seq inert_fault_ = 0;
     bool has_reached_inert_fault_ = false;

@@ -75,15 +75,6 @@ class LivenessPhase;
 // It also runs before the next write. `phase` must outlive it.
 std::unique_ptr<ServiceCheck> check_idle_recovery(LivenessPhase& phase, kv::Cluster& cluster);
 
-// Starts the check that `setup.liveness` asks for. Returns null if there is none.
-inline std::unique_ptr<ServiceCheck> service_check(const Setup& setup, kv::Cluster& cluster,
-                                                   Patience patience) {
-    if (setup.liveness <= LivenessScope::off) return nullptr;
-    return setup.liveness == LivenessScope::each_voter
-               ? check_each_voter(setup, cluster, patience)
-               : check_lasting_fault(setup, cluster, patience);
-}
-
 // A write and a read that the first client sends directly to one server. So a failure is never bad
 // luck in finding the leader, and a deposed server that still calls itself leader doesn't count
 // against the Raft.

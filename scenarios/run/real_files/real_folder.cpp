@@ -22,20 +22,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A temporary folder in $WHITEWATER_FILES, or else in /dev/shm, or else in the system's temporary
-// folder.
-class ScratchFolder {
-  public:
-    ScratchFolder();  // throws std::filesystem::filesystem_error
-    ~ScratchFolder();
-    ScratchFolder(const ScratchFolder&) = delete;
-
-    const std::filesystem::path& path() const { return path_; }
-
-  private:
-    std::filesystem::path path_;
-};
-
 [[noreturn]] void throw_scratch_error(const std::filesystem::path& path, int error) {
     throw std::filesystem::filesystem_error("", path, {error, std::generic_category()});
 }
@@ -81,17 +67,29 @@ const std::string& scratch_prefix() {
     return prefix;
 }
 
-ScratchFolder::ScratchFolder() {
-    std::string name = scratch_prefix() + "XXXXXX";
-    const int error = mkdtemp(name.data()) == nullptr ? errno : 0;
-    path_ = name;
-    if (error != 0) throw_scratch_error(path_.parent_path(), error);
-}
+// A temporary folder in $WHITEWATER_FILES, or else in /dev/shm, or else in the system's temporary
+// folder.
+class ScratchFolder {
+  public:
+    // Throws std::filesystem::filesystem_error.
+    ScratchFolder() {
+        std::string name = scratch_prefix() + "XXXXXX";
+        const int error = mkdtemp(name.data()) == nullptr ? errno : 0;
+        path_ = name;
+        if (error != 0) throw_scratch_error(path_.parent_path(), error);
+    }
 
-ScratchFolder::~ScratchFolder() {
-    std::error_code ignored;  // the shell tries again
-    std::filesystem::remove_all(path_, ignored);
-}
+    ~ScratchFolder() {
+        std::error_code ignored;  // the shell tries again
+        std::filesystem::remove_all(path_, ignored);
+    }
+    ScratchFolder(const ScratchFolder&) = delete;
+
+    const std::filesystem::path& path() const { return path_; }
+
+  private:
+    std::filesystem::path path_;
+};
 
 namespace fs = std::filesystem;
 using sim::FileTree;

@@ -7,18 +7,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-Diagnostic mistake(const std::string& message) {
-    return {.place = {"--set", 0, 0, 1}, .message = message, .source_line = {}};
-}
-
-void copy(Setting setting, Setup from, Setup& to) {
-    if (setting == Setting::option) from.options.merge(to.options);  // the others stay
-    const SettingRows given = setting_rows(from);
-    const SettingRows rows = setting_rows(to);
-    for (std::size_t i = 0; i < rows.size(); ++i)
-        if (rows[i].setting == setting) copy_value(given[i], rows[i]);
-}
-
 // Parses the scenario again, which checks the steps against the new setup. For example, n5 doesn't
 // exist after --set nodes=3.
 std::vector<Diagnostic> errors_in_steps(const Scenario& scenario) {
@@ -38,24 +26,26 @@ std::vector<Diagnostic> override_setup(Scenario& scenario, const std::vector<std
         std::string line = setting;
         const std::size_t equals = line.find('=');
         if (equals == std::string::npos)
-            return {mistake(fmt::format("'{}' has no '='; write, for example, nodes=7", setting))};
+            return {about("--set",
+                          fmt::format("'{}' has no '='; write, for example, nodes=7", setting))};
         line[equals] = ' ';
         // A scenario needs a step, so the second line adds one. There must be no other.
         const Result<Scenario> parsed = parse(line + "\nwait 1ms\n", "--set");
         if (!parsed) return parsed.errors();
         if (parsed->steps.size() != 1 || parsed->source.setup.empty() ||
             !parsed->setup.logs.empty())
-            return {mistake(fmt::format("'{}' is not a setting", setting))};
+            return {about("--set", fmt::format("'{}' is not a setting", setting))};
         if (!parsed->source.setup.front().layout.beside.empty())
             return {
-                mistake(fmt::format("'#' would start a comment in '{}'; put the value in "
-                                    "double quotes",
-                                    setting))};
-        for (const SetupLine& written : parsed->source.setup)
-            for (const Setting one : written.settings) {
-                copy(one, parsed->setup, scenario.setup);
-                if (named != nullptr) named->insert(one);
-            }
+                about("--set", fmt::format("'#' would start a comment in '{}'; put the value in "
+                                           "double quotes",
+                                           setting))};
+        Setup given = parsed->setup;
+        given.options.insert_range(scenario.setup.options);  // the other options stay
+        for (const SetupLine& written : parsed->source.setup) {
+            copy_settings(written.settings, given, scenario.setup);
+            if (named != nullptr) named->insert_range(written.settings);
+        }
     }
     return settings.empty() ? std::vector<Diagnostic>() : errors_in_steps(scenario);
 }

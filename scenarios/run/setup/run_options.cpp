@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/verdict/findings/findings.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -30,22 +32,23 @@ bool RunLimits::is_exceeded(sim::World& world) const {
            world.recorder().last() >= limits.events;
 }
 
-RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
+Finding RunLimits::exceeded(sim::World& world) const {
     if (world.steps() >= horizon(world).steps)
-        return {fmt::format("{} events at {} without time advancing: set a network latency, a "
-                            "disk sync time, or a think time for the load",
-                            max_events_per_instant, to_text(world.instant().time)),
-                "time.stands_still"};
+        return make_finding(
+            Verdict::undecided, "time.stands_still",
+            fmt::format("{} events at {} without time advancing: set a network latency, a "
+                        "disk sync time, or a think time for the load",
+                        max_events_per_instant, to_text(world.instant().time)));
     if (world.messages_in_flight() >= max_messages_in_flight)
-        return {fmt::format("{} messages are in flight at {}, which is the limit: "
-                            "hold or duplicate fewer messages, or let servers and "
-                            "clients send less",
-                            max_messages_in_flight, to_text(world.now())),
-                "flood.messages"};
-    return {fmt::format("the run reached its limit of {} events at {}: allow more "
-                        "with --max-events, or shorten the scenario",
-                        max_events_, to_text(world.now())),
-            "events.too_many"};
+        return make_finding(Verdict::undecided, "flood.messages",
+                            fmt::format("{} messages are in flight at {}, which is the limit: "
+                                        "hold or duplicate fewer messages, or let servers and "
+                                        "clients send less",
+                                        max_messages_in_flight, to_text(world.now())));
+    return make_finding(Verdict::undecided, "events.too_many",
+                        fmt::format("the run reached its limit of {} events at {}: allow more "
+                                    "with --max-events, or shorten the scenario",
+                                    max_events_, to_text(world.now())));
 }
 
 Judge judge_for(const RunOptions& options) {

@@ -81,13 +81,9 @@ class RunLimits {
     // Returns bounds within which the run can't pass a limit.
     sim::Horizon horizon(const sim::World& world) const;
 
-    struct Exceeded {
-        std::string sentence;
-        std::string id;  // of the finding
-    };
     bool is_exceeded(sim::World& world) const;
-    // Returns the limit that the run has reached. REQUIRES: is_exceeded().
-    Exceeded exceeded(sim::World& world) const;
+    // Returns the finding for the limit that the run has reached. REQUIRES: is_exceeded().
+    Finding exceeded(sim::World& world) const;
 
   private:
     std::uint64_t max_events_;

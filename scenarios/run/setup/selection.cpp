@@ -44,23 +44,21 @@ NodeSet Selection::followers(NodeSet among) const {
 
 // Includes followers that don't know a leader yet.
 NodeSet Selection::followers_of(NodeSet leaders, NodeSet among) const {
-    NodeSet set;
-    for (const NodeId id : followers(among - leaders)) {
+    const NodeSet known = followers(among - leaders).where([&](NodeId id) {
         const NodeId leader = cluster_.view(id).leader;
-        if (leader == nobody || leaders.contains(leader)) set.insert(id);
-    }
+        return leader == nobody || leaders.contains(leader);
+    });
     const std::optional<NodeId> leader = cluster_.leader(leaders & cluster_.servers());
-    if (!set.is_empty() || !leader) return set;
+    if (!known.is_empty() || !leader) return known;
     // n1 has just won, but its voters already ask for pre-votes again, because a vote doesn't reset
     // the timer of MicroRaft. Or they still name the leader of the last term, as in cornerstone.
     // They will follow at its first message.
     const raft::Term term = cluster_.view(*leader).term;
-    for (const NodeId id : (among - leaders) & cluster_.up()) {
+    return ((among - leaders) & cluster_.up()).where([&](NodeId id) {
         const kv::ServerView& view = cluster_.view(id);
         const bool follows = view.role == raft::Role::follower && view.term == term;
-        if (follows || (kv::is_campaigning(view.role) && view.term <= term)) set.insert(id);
-    }
-    return set;
+        return follows || (kv::is_campaigning(view.role) && view.term <= term);
+    });
 }
 
 NodeSet Selection::union_of(const std::vector<SelectorItem>& items, const Context& context) const {
@@ -174,8 +172,8 @@ std::expected<std::vector<NodeSet>, Unmatched> Selection::choose(
     context.allowed = nodes_with_names(cluster_);
     context.named = context.allowed;  // so `rest` matches nothing in this first pass
     NodeSet named;
-    bool needs_named = false;
-    for (const Selector* selector : line) needs_named = needs_named || has_rest(*selector);
+    const bool needs_named =
+        std::ranges::any_of(line, [](const Selector* selector) { return has_rest(*selector); });
     for (std::size_t i = 0; needs_named && i < line.size(); ++i) {
         context.key = key.with(i);
         named = named | nodes_of(*line[i], context);

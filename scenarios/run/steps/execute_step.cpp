@@ -306,8 +306,8 @@ void StepRunner::execute(const Load& load, const Step& step) {
 
 void StepRunner::execute(const StopLoad&, const Step& step) {
     if (loads_.empty())
-        faults_.needless(fmt::format("'{}' had no effect at {}: no load had started", step.text,
-                                     to_text(cluster_.world().now())));
+        injector_.needless(fmt::format("'{}' had no effect at {}: no load had started", step.text,
+                                       to_text(cluster_.world().now())));
     for (const auto& load : loads_) load->stop();
 }
 

@@ -67,9 +67,8 @@ StepRunner::StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint
       cluster_(cluster),
       seed_(seed),
       selection_(cluster),
-      faults_(cluster),
       active_faults_(cluster),
-      injector_(cluster, selection_, faults_),
+      injector_(cluster, selection_),
       messages_(scenario, cluster) {}
 
 Key StepRunner::key_of(const Step& step) const {
@@ -77,7 +76,7 @@ Key StepRunner::key_of(const Step& step) const {
 }
 
 Conditions StepRunner::conditions() const {
-    return {cluster_, selection_, named_, loads_, messages_, faults_, chaos_runs_};
+    return {cluster_, selection_, named_, loads_, messages_, injector_, chaos_runs_};
 }
 
 void StepRunner::wake_up() {

@@ -87,7 +87,6 @@ class StepRunner {
     Injector& injector() { return injector_; }
     void make_lenient_before(int line) { failures_.make_lenient_before(line); }
     Conditions conditions() const;
-    const FaultCounts& faults() const { return faults_; }
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs() const { return chaos_runs_; }
     // Returns the checks that looked at nothing and the loads that achieved nothing.
     std::vector<EmptyStep> empty_steps() const;
@@ -195,7 +194,6 @@ class StepRunner {
     std::uint64_t seed_;
     Selection selection_;
     NamedValues named_;
-    FaultCounts faults_;
     FaultsInForce active_faults_;
     StepFailures failures_{scenario_, sequence_, cluster_.world(), active_faults_};
     Injector injector_;

@@ -13,6 +13,7 @@
 
 #include "raft/invariants/judge/table.hpp"
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
@@ -80,19 +81,8 @@ StepDemand demand_of(const Finding& finding, const Step* step) {
 
 // Returns the kinds of messages between servers that the faults of the scenario must hit.
 std::set<MessageKind> selected_kinds(const Scenario& scenario) {
-    std::set<MessageKind> kinds;
     // A fault that is `just in case`, a precaution, is allowed to hit nothing.
-    for (const Step& step : scenario.steps) {
-        if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault);
-                on_links && !fault->is_precaution)
-                kinds.insert(on_links->message_kind);
-        if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* on_links = std::get_if<ChaosOnLinks>(&clause.action);
-                    on_links && !clause.is_precaution)
-                    kinds.insert(on_links->message_kind);
-    }
+    std::set<MessageKind> kinds = message_kinds_in(scenario, Precautions::skipped);
     // `any` selects no kind, and requests and replies are messages of clients.
     for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
         kinds.erase(kind);

@@ -40,12 +40,12 @@ std::vector<ChaosRun::ClauseRecord> records_of(
 
 }  // namespace
 
-VacuityCheck::VacuityCheck(const FaultCounts& faults,
+VacuityCheck::VacuityCheck(const Injector& faults,
                            const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
                            const std::vector<EmptyStep>& empty_steps, IdleRules rules)
-    : rules_(rules), warnings_(faults.needless()) {
+    : rules_(rules) {
     using enum FaultRow::IfIdle;
-    for (const FaultCounts::Injected& idle : faults.never_fired()) {
+    for (const Injector::Injected& idle : faults.never_fired()) {
         const bool is_warning =
             idle.if_idle == warning || (idle.if_idle == depends_on_raft && rules.has_adapter);
         add({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at, "no_effect",

@@ -28,12 +28,10 @@ class VacuityCheck {
     // A clause that was expected at least this often must take effect.
     static constexpr std::uint64_t expected_enough = 20;
 
-    VacuityCheck(const FaultCounts& faults,
-                 const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
-                 const std::vector<EmptyStep>& empty_steps, IdleRules rules = {});
+    VacuityCheck(const Injector& faults, const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
+                 const std::vector<EmptyStep>& empty_steps, IdleRules rules);
 
     const std::vector<Finding>& vacuous() const { return vacuous_; }
-    const std::vector<std::string>& warnings() const { return warnings_; }
     // Returns the warnings about idle faults. Each is the same text for every seed.
     const std::vector<std::string>& idle_faults() const { return idle_faults_; }
 
@@ -43,7 +41,6 @@ class VacuityCheck {
 
     IdleRules rules_;
     std::vector<Finding> vacuous_;
-    std::vector<std::string> warnings_;
     std::vector<std::string> idle_faults_;
 };
 
