@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/swarm/step_writer.hpp"
 
 namespace whitewater::scenarios {
 
@@ -42,7 +43,7 @@ void add_with_write(Draft draft, std::size_t position, ClientOperation put,
     };
     // Drop the client's retries. A deposed leader would refuse one, and the client would stop
     // waiting for the answer to its first attempt.
-    const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
+    const OnLinks retries{{Who(put.client), put.via.value_or(Selector())}, MessageRule{}};
     insert(draft, position,
            {{}, FaultStep{.fault = retries, .lasting = seconds(2), .is_precaution = true}});
     insert(drafts.emplace_back(draft), position, {{}, put});
@@ -63,14 +64,6 @@ void add_with_write(Draft draft, std::size_t position, ClientOperation put,
 }
 
 }  // namespace
-
-Selector only_machine(NodeId machine) {
-    Selector selector;
-    SelectorItem& item = selector.items.emplace_back();
-    item.pick = Pick::node;
-    item.node = machine;
-    return selector;
-}
 
 const Finding& gravest_of_failure(const RunResult& result) {
     const Finding* gravest = &result.findings.front();
@@ -143,12 +136,12 @@ std::vector<Draft> with_gentler_crashes(const Draft& draft) {
     std::vector<Draft> drafts;
     Draft gentler = draft;
     for (Draft::TimedStep& step : gentler.steps) {
-        auto* fault = std::get_if<FaultStep>(&step.action);
-        auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        auto* on_machines = fault_in<OnMachines>(step.action);
         auto* crash = on_machines != nullptr ? std::get_if<Crash>(&on_machines->fault) : nullptr;
         if (crash == nullptr || crash->style == CrashStyle::stopped) continue;
         const bool is_kill = crash->style == CrashStyle::killed;
-        if (is_kill && (crash->at || fault->lasting)) continue;  // `stop` can have neither
+        // `stop` can have neither a moment nor a duration.
+        if (is_kill && (crash->at || std::get<FaultStep>(step.action).lasting)) continue;
         const auto original_style =
             std::exchange(crash->style, is_kill ? CrashStyle::stopped : CrashStyle::killed);
         drafts.push_back(gentler);
@@ -172,7 +165,7 @@ std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
         Draft later = draft;
         later.rest = later.rest + seconds(1);
         get.client = client(++later.setup.clients);
-        if (server != nobody) get.via = only_machine(server);
+        if (server != nobody) get.via = Who(server);
         drafts.push_back(followed_by(later, get));
         drafts.push_back(followed_by(followed_by(later, FaultStep{Heal{}}), get));
     }
@@ -200,7 +193,7 @@ std::vector<Draft> with_write_and_final_read(const Draft& draft) {
         for (std::size_t position = reading.steps.size();
              position-- > 0 && drafts.size() < most_drafts;)
             for (const NodeId server : NodeSet::first(draft.setup.nodes)) {
-                put.via = only_machine(server);
+                put.via = Who(server);
                 add_with_write(reading, position, put, drafts);
             }
     return drafts;

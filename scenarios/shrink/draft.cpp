@@ -39,16 +39,17 @@ Scenario scenario_of(const Draft& draft) {
     return scenario;
 }
 
-Draft without_steps(const Draft& draft, std::size_t first, std::size_t last) {
-    Draft shorter = draft;
-    Duration pause;
-    for (std::size_t i = first; i < last; ++i) pause = pause + draft.steps[i].after;
-    Duration& next = last < draft.steps.size() ? shorter.steps[last].after : shorter.rest;
-    next = next + pause;
-    const auto begin = shorter.steps.begin();
-    shorter.steps.erase(begin + static_cast<std::ptrdiff_t>(first),
-                        begin + static_cast<std::ptrdiff_t>(last));
-    return shorter;
+Draft without_steps(Draft draft, std::size_t first, std::size_t last) {
+    Duration& next = last < draft.steps.size() ? draft.steps[last].after : draft.rest;
+    for (std::size_t i = first; i < last; ++i) next = next + draft.steps[i].after;
+    return without_chunk(std::move(draft), first, last);
+}
+
+Draft without_chunk(Draft draft, std::size_t first, std::size_t last) {
+    const auto begin = draft.steps.begin();
+    draft.steps.erase(begin + static_cast<std::ptrdiff_t>(first),
+                      begin + static_cast<std::ptrdiff_t>(last));
+    return draft;
 }
 
 }  // namespace whitewater::scenarios

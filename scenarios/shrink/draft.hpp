@@ -29,7 +29,10 @@ Draft draft_of(const Scenario& scenario);
 Scenario scenario_of(const Draft& draft);
 
 // Removes the steps with an index in first..last - 1.
-Draft without_steps(const Draft& draft, std::size_t first, std::size_t last);
+Draft without_steps(Draft draft, std::size_t first, std::size_t last);
+
+// Also removes the pause before each of them.
+Draft without_chunk(Draft draft, std::size_t first, std::size_t last);
 
 // Each function returns drafts that differ from this one in one respect, the simplest first. They
 // need not be valid scenarios. Simplifying again and again always ends.

@@ -30,14 +30,7 @@ using sim::Seq;
 
 // Returns true if a fault of the scenario selects pre-votes or their replies by name.
 bool names_pre_votes(const Scenario& scenario) {
-    std::set<MessageKind> kinds;
-    for (const Step& step : scenario.steps) {
-        if (const auto* rule = fault_in<OnLinks>(step.action)) kinds.insert(rule->message_kind);
-        if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* rule = std::get_if<ChaosOnLinks>(&clause.action))
-                    kinds.insert(rule->message_kind);
-    }
+    const std::set<MessageKind> kinds = message_kinds_in(scenario, Precautions::included);
     return kinds.contains(MessageKind::pre_vote) || kinds.contains(MessageKind::pre_vote_reply);
 }
 
@@ -116,6 +109,10 @@ std::set<const Step*> verbatim_steps(const std::vector<Step>& steps, const sim::
     return verbatim;
 }
 
+std::string wait_for(Duration pause) {
+    return pause > Duration{} ? fmt::format("wait {}\n", to_text(pause)) : "";
+}
+
 class RunWriter {
   public:
     RunWriter(const Scenario& scenario, const sim::Trace& trace, const Finding& failure,
@@ -164,9 +161,8 @@ class RunWriter {
     }
 
     void wait_until(Time time) {
-        if (time <= now_) return;
-        text_ += "wait " + to_text(time - now_) + "\n";
-        now_ = time;
+        text_ += wait_for(time - now_);
+        now_ = std::max(now_, time);
     }
     void add(Time time, const std::string& line) {
         wait_until(time);
@@ -366,10 +362,6 @@ std::string unused_key(const Scenario& scenario) {
     }
 }
 
-std::string wait_for(Duration pause) {
-    return pause > Duration{} ? fmt::format("wait {}\n", to_text(pause)) : "";
-}
-
 // Returns the steps for what the liveness phase did after its repairs. The clients write the
 // numbers after `value`.
 // REQUIRES: the trace has a liveness phase.
@@ -416,7 +408,7 @@ Time end_of_steps(const Scenario& scenario, const sim::Trace& trace, const sim::
 }
 
 void omit_default_style(Action& action, const Setup& setup) {
-    auto* on_machines = std::get_if<OnMachines>(&std::get<FaultStep>(action).fault);
+    auto* on_machines = fault_in<OnMachines>(action);
     auto* crash = on_machines == nullptr ? nullptr : std::get_if<Crash>(&on_machines->fault);
     if (crash != nullptr && crash->style == setup.disk.crash) crash->style.reset();
 }

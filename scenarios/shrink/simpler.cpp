@@ -8,6 +8,7 @@
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/draft.hpp"
+#include "scenarios/swarm/step_writer.hpp"
 
 namespace whitewater::scenarios {
 
@@ -159,7 +160,7 @@ void name_the_subject(StepVariants& variants) {
     const bool is_one_of = item.pick == Pick::some_of && item.count == 1;
     if (!is_one_of && item.pick != Pick::former_leader && item.pick != Pick::name) return;
     for (const NodeId id : NodeSet::first(variants.draft.setup.machines())) {
-        *subject = only_machine(id);
+        *subject = Who(id);
         variants.drafts.emplace_back(variants.draft).steps[variants.step].action = action;
     }
 }
@@ -405,7 +406,7 @@ std::vector<Draft> with_default_settings(const Draft& draft) {
         copy_value(defaults[i], setting_rows(setup)[i]);
         if (setup != draft.setup) drafts.emplace_back(draft).setup = setup;
     }
-    for (Draft& each : with_fewer_options(draft)) drafts.push_back(std::move(each));
+    drafts.append_range(with_fewer_options(draft));
     if (draft.setup.seed != Setup().seed) drafts.emplace_back(draft).setup.seed = Setup().seed;
     return drafts;
 }

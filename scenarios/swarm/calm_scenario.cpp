@@ -57,7 +57,7 @@ class CalmScript {
         if (is_warm) warm_up();
         const NodeSet may_be_silent = (setup_.nodes >= 3 ? followers_ : NodeSet()) | learners_;
         if (!may_be_silent.is_empty() && draws_["has silent"].one_in(4)) {
-            const NodeId silent = one_of(may_be_silent, draws_["silent"]);
+            const NodeId silent = draws_["silent"].one_of(may_be_silent);
             steps_ += fmt::format("isolate {} just in case\n", name_of(silent));
             awake_.erase(silent);
         }
@@ -79,14 +79,6 @@ class CalmScript {
     template <class T>
     void set(Setting setting, T& value, const T& drawn) const {
         if (!swarm_.fixed.contains(setting)) value = drawn;
-    }
-
-    // Returns n1 if there are no nodes.
-    static NodeId one_of(NodeSet nodes, const Draws& draws) {
-        if (nodes.is_empty()) return NodeId{1};
-        for (std::size_t skip = draws.index_below(nodes.size()); skip > 0; --skip)
-            nodes.erase(nodes.lowest());
-        return nodes.lowest();
     }
 
     void draw_cluster() {
@@ -145,7 +137,7 @@ class CalmScript {
 
     bool hold_link() {
         if (awake_.size() == 1 || draws_["holds link"].one_in(2)) return false;
-        const std::string peer = name_of(one_of(awake_ - NodeSet::of(NodeId{1}), draws_["peer"]));
+        const std::string peer = name_of(draws_["peer"].one_of(awake_ - NodeSet::of(NodeId{1})));
         steps_ += draws_["direction"].one_in(2)
                       ? fmt::format("hold any from n1 to {} just in case\n", peer)
                       : fmt::format("hold any from {} to n1 just in case\n", peer);
@@ -184,7 +176,7 @@ class CalmScript {
         const auto about = [&](NodeSet nodes, const std::string& start, const std::string& end) {
             if (nodes.is_empty()) return std::string();
             if (focus_ == nobody || !nodes.contains(focus_) || draws["same server"].one_in(2))
-                focus_ = one_of(nodes, draws["server"]);
+                focus_ = draws["server"].one_of(nodes);
             return start + name_of(focus_) + end;
         };
         const std::string asker = fmt::format("c{}", setup_.clients + 1);
@@ -201,7 +193,7 @@ class CalmScript {
         if (kind <= 18) return about(followers_ & awake_, "transfer leadership to ", once);
         if (kind == 19) return about(awake_, "snapshot ", "");
         if (followers_.is_empty() || spare.is_empty()) return {};
-        const NodeSet replaced = NodeSet::of(one_of(followers_, draws["server"]));
+        const NodeSet replaced = NodeSet::of(draws["server"].one_of(followers_));
         return fmt::format("members {}{}", names_of((voters - replaced) | spare), once);
     }
 

@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <string_view>
 
+#include "sim/base/ids.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/base/range.hpp"
 
@@ -41,6 +42,13 @@ class Draws {
     T any_of(std::initializer_list<T> values) const {
         return values.begin()[index_below(values.size())];
     }
+    // REQUIRES: `nodes` isn't empty.
+    NodeId one_of(NodeSet nodes) const {
+        for (std::size_t skipped = index_below(nodes.size()); skipped > 0; --skipped)
+            nodes.erase(nodes.lowest());
+        return nodes.lowest();
+    }
+
     // Returns a range that contains `middle`.
     Range<Duration> around(Duration middle) const {
         const auto percent = static_cast<std::int64_t>(uniform(key_.with(4), 20, 90));

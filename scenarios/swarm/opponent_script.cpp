@@ -16,10 +16,8 @@ ExpectedCluster::ExpectedCluster(const Setup& setup) {
 }
 
 NodeSet ExpectedCluster::supporters_of(NodeId candidate) const {
-    NodeSet supporters;
-    for (const NodeId id : (*this)[candidate].voters)
-        if ((*this)[id].log <= (*this)[candidate].log) supporters.insert(id);
-    return supporters;
+    const ExpectedServer& own = (*this)[candidate];
+    return own.voters.where([&](NodeId id) { return (*this)[id].log <= own.log; });
 }
 
 void ExpectedCluster::replicate(NodeSet to) {
@@ -53,10 +51,7 @@ bool Script::uses_tactic(std::string_view tactic, std::uint64_t rarity) {
 }
 
 NodeId Script::one_of(NodeSet some) {
-    if (some.is_empty()) some = servers();
-    for (std::size_t skipped = draw().index_below(some.size()); skipped > 0; --skipped)
-        some.erase(some.lowest());
-    return some.lowest();
+    return draw().one_of(some.is_empty() ? servers() : some);
 }
 
 NodeSet Script::random_superset(NodeSet group, NodeSet from, std::uint32_t size) {

@@ -84,9 +84,8 @@ void add_upgrades(Scenario& scenario, const Swarm& swarm, std::uint64_t seed) {
     const std::vector<std::size_t> positions = positions_of_upgrades(draws, steps, order.size());
     // The last one goes in first, so that the other positions stay valid.
     for (std::size_t i = order.size(); i-- > 0;) {
-        const std::vector<Step> upgrade = upgrade_of(order[i], draws);
         const auto place = steps.begin() + static_cast<std::ptrdiff_t>(positions[i]);
-        steps.insert_range(place, upgrade);
+        steps.insert_range(place, upgrade_of(order[i], draws));
     }
 }
 
@@ -358,8 +357,7 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 void add_rot(Scenario& scenario, const Swarm& swarm, std::uint64_t seed) {
     const Draws draws(Key(seed).with("swarm").with("rot"));
     if (!has_rotting_files(swarm, scenario.setup) || draws.one_in(4)) return;
-    for (Step& step : rot_and_restart(draws, swarm, scenario.setup))
-        scenario.steps.push_back(std::move(step));
+    scenario.steps.append_range(rot_and_restart(draws, swarm, scenario.setup));
 }
 
 }  // namespace
@@ -382,8 +380,8 @@ std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
     return unused;
 }
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
-Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
+Scenario game_of_opponent(const Draws& draws, const Setup& setup,
+                          const std::set<Feature>& missing) {
     Script script(draws, setup, missing);
     play_game(script);
     Scenario game = game_of(std::move(script));

@@ -66,7 +66,7 @@ bool uses(Feature feature, const Draws& draws, const Swarm& swarm);
 std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm);
 
 // Returns a game of an opponent against this cluster, which uses none of the `missing` features.
-Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing);
+Scenario game_of_opponent(const Draws& draws, const Setup& setup, const std::set<Feature>& missing);
 
 // Returns how long a request and its answer usually take at most, with a sync on each side.
 Duration round_trip(const Setup& setup);
