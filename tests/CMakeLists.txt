@@ -54,7 +54,7 @@ set_tests_properties(manual/site_browser PROPERTIES FIXTURES_REQUIRED "site;page
 # What earlier versions stored or printed
 whitewater_script(stored/files stored TIER ci
   COMMAND ${tests}/stored/check ${whitewater} ${PROJECT_SOURCE_DIR} PROPERTIES RESOURCE_LOCK ports)
-foreach(release 5f5205e2 ad55aacd 595007a6 4a4375fc 6ec30d48 163405e6)
+foreach(release 5f5205e2 ad55aacd 595007a6 4a4375fc 6ec30d48 163405e6 0.8.0)
   set(check ${tests}/stored/${release}/check ${whitewater} ${PROJECT_SOURCE_DIR})
   whitewater_script(stored/${release} stored TIER ci COMMAND ${check})
 endforeach()
