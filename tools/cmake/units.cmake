@@ -69,7 +69,8 @@ function(whitewater_unite target)
 
   list(REMOVE_DUPLICATES groups)
   foreach(group ${groups})
-    set(unit ${CMAKE_CURRENT_BINARY_DIR}/${target}.${group}.cxx)
+    # Clang's static analyzer reads the included sources only if the unit has this word in its name.
+    set(unit ${CMAKE_CURRENT_BINARY_DIR}/UnifiedSource.${target}.${group}.cxx)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${includes_of_${group}}")
     target_sources(${target} PRIVATE ${unit})
     whitewater_optimization_of(${group} options)
