@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
@@ -87,8 +88,16 @@ void CalmCheck::check_operations() {
         else if (cluster_.view(server).committed < cluster_.view(leader_).committed)
             excuse(id, "the server that was asked may wait for the leader's commit index");
         else
-            fail(id, fmt::format("'{}' was neither answered nor refused", step->text), server);
+            fail(id, fmt::format("'{}' was neither answered nor refused", step->text), server,
+                 latest_operation_of(asker));
     }
+}
+
+// Returns the operation that the client has called last, unless it hasn't called any.
+std::vector<OperationId> CalmCheck::latest_operation_of(NodeId asker) const {
+    for (const auto& operation : cluster_.operations().history().operations() | std::views::reverse)
+        if (operation.client == asker) return {operation.id};
+    return {};
 }
 
 void CalmCheck::check_logs() {
@@ -118,12 +127,14 @@ void CalmCheck::check_service() {
 }
 
 // Keeps only the first finding with each ID.
-void CalmCheck::fail(const char* id, const std::string& problem, NodeId server) {
+void CalmCheck::fail(const char* id, const std::string& problem, NodeId server,
+                     std::vector<OperationId> operations) {
     if (std::ranges::contains(findings, id, &Finding::id)) return;
     const std::string sentence = fmt::format(
         "{} after {}, so only a timer or a retry could still help", problem, to_text(pause));
     findings.push_back(stall_finding(id, sentence, cluster_));
     if (server != nobody) findings.back().servers = {server};
+    findings.back().operations = std::move(operations);
 }
 
 // Exempts the finding with this ID, which doesn't count, or can't be looked for.

@@ -30,7 +30,9 @@ class CalmCheck {
     bool has_quorum() const;
     void check_operations();
     void check_logs();
-    void fail(const char* id, const std::string& problem, NodeId server = nobody);
+    std::vector<OperationId> latest_operation_of(NodeId asker) const;
+    void fail(const char* id, const std::string& problem, NodeId server = nobody,
+              std::vector<OperationId> operations = {});
     void excuse(const char* id, const char* reason);
 
     const Scenario& scenario_;

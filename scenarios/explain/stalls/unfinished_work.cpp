@@ -162,10 +162,15 @@ WrongDecision open_replication(const StalledCluster& stall, NodeId leader) {
 WrongDecision first_unfinished(const StalledCluster& stall) {
     const TraceQueries& run = stall.run;
     const FindingKind kind = run.index().kind_of_finding();
-    const std::vector<NodeId>& named = run.index().finding()->servers;
+    const sim::TraceFinding& finding = *run.index().finding();
     WrongDecision found;
     if (kind.is(Family::outcome)) found = open_operation(stall);
-    if (kind.is(Family::calm) && !named.empty()) found = open_operation(stall, named.front());
+    if (!finding.operations.empty()) {
+        if (const Call* call = run.index().call(finding.operations.front()))
+            found = unanswered(run, *call);
+    } else if (kind.is(Family::calm) && !finding.servers.empty()) {
+        found = open_operation(stall, finding.servers.front());
+    }
     if (found || !run.sees({raft::Evidence::roles, raft::Evidence::log})) return found;
     if (stall.election == 0) return open_election(stall);
     const NodeId leader = run[stall.election].node;

@@ -100,5 +100,11 @@ TEST(CauseOfStall, OfACalmRunCountsTheSilenceUpToTheDeadline) {
         {"It asked n1 for a read index, but got no reply"});
 }
 
+TEST(CauseOfStall, OfACalmRunIsAboutTheOperationThatTheFindingNames) {
+    expect_cause(
+        calm("nodes 3", "drop reply from n1 to c1 c2\nc1 put x 1 via n1\nc2 get x via n1\n"),
+        {"n1 responded to c1, but the response was lost"});
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::explained_stalls_test
