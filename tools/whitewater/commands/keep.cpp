@@ -68,8 +68,12 @@ int keep_command(const Words& words) {
     for (const std::string& folder : parsed.files) {
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
                                   text_of(parsed, "link"), !parsed.has("no-shrink")};
-        // Each failure may add to whitewater.toml, so the project is read again for the next.
-        keep_failure(or_refuse(campaign::project_here()), request);
+        try {
+            // Each failure may add to whitewater.toml, so the project is read again for the next.
+            keep_failure(or_refuse(campaign::project_here()), request);
+        } catch (const EarlyExit&) {
+            if (!host::is_interrupted()) throw;  // or else Ctrl-C may have caused the error
+        }
         if (host::is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     }
     return 0;
