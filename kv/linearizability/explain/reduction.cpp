@@ -39,8 +39,8 @@ class Reduction {
         for (const OperationRef& ref : kept_)
             if (is_recorded_answer(ref)) reduced_.core.push_back(ref.operation);
         const bool are_few = superseded_.size() <= max_superseded_in_core;
-        for (const OperationRef& ref : superseded_)
-            (are_few ? reduced_.core : reduced_.superseded).push_back(ref.operation);
+        Indices& listed = are_few ? reduced_.core : reduced_.superseded;
+        for (const OperationRef& ref : superseded_) listed.push_back(ref.operation);
         std::ranges::sort(reduced_.core);
         reduced_.visits = checker_.visits();
         return std::move(reduced_);

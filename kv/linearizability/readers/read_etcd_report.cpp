@@ -315,7 +315,11 @@ class EtcdReport {
     }
 
     static Datum datum_of(OptionalText text) {
-        return text ? Datum{Datum::Kind::text, 0, 0, 0, *text, {}} : Datum();
+        Datum datum;
+        if (!text) return datum;
+        datum.kind = Datum::Kind::text;
+        datum.text = *text;
+        return datum;
     }
 
     // Returns the value that the key must have held for the request to succeed, if that is known.
@@ -339,8 +343,10 @@ class EtcdReport {
                 singles_.push_back({"remove", part.key});
             } else if (const auto held = expected(request, part.key)) {
                 const Datum pair[] = {datum_of(*held), datum_of(part.value)};
-                const Datum::Items items = store_.keep(Datum::Items(pair, 2));
-                singles_.push_back({"cas", part.key, {Datum::Kind::list, 0, 0, 0, {}, items}});
+                Datum argument;
+                argument.kind = Datum::Kind::list;
+                argument.items = store_.keep(Datum::Items(pair, 2));
+                singles_.push_back({"cas", part.key, argument});
             } else {
                 singles_.push_back({"put", part.key, datum_of(part.value)});
             }

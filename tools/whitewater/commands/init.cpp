@@ -93,15 +93,16 @@ init::NewProject plan_for_options(const Parsed& parsed) {
     const std::string language = text_of(parsed, "language");
     // A service has no whitewater.toml. For any other project, that is the last file.
     if (kind == init::SkeletonKind::service) return init::plan_project(language, kind);
+    init::NewProject project;
     try {
-        init::NewProject project = init::plan_project(language, kind);
-        if (!is_written(scenarios::project_file, project.files.back().second))
-            refuse_if_taken(scenarios::project_file);
-        return project;
+        project = init::plan_project(language, kind);
     } catch (const EarlyExit&) {
         refuse_if_taken(scenarios::project_file);  // this mistake takes precedence
         throw;
     }
+    if (!is_written(scenarios::project_file, project.files.back().second))
+        refuse_if_taken(scenarios::project_file);
+    return project;
 }
 
 // Runs the new project's build, which prints its own errors. Returns true if it succeeds.
