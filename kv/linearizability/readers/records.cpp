@@ -224,6 +224,10 @@ Result<void> RecordReader::take_operation(LoggedEvent& call, const Datum& start)
     if (auto done = take_time(&start, call); !done) return done;
     // An operation that didn't succeed may have no end time, so its end gets the time of its start.
     if (auto done = take_time(end.type == EventType::ok ? ended : &start, end); !done) return done;
+    // If a failed one does have an end, messages must cite that.
+    if (LoggedEvent failure = end; end.type == EventType::fail && is_time_of_answer(ended) &&
+                                   take_time(ended, failure) && call.when() < failure.when())
+        end = failure;
     if (!end.has_time)
         return builder_.wrong(
             call, "this operation has succeeded, so it needs an end that isn't before its start");

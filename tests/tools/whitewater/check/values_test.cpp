@@ -61,6 +61,12 @@ TEST(ValuesOfHistories, ProveNothingIfNoOperationSucceeded) {
     EXPECT_TRUE(ends_with(checked(edn_failure("write", "1"), {"--json"}), 7, {"\"vacuous\""}));
 }
 
+TEST(ExplanationOfAHistory, GivesTheEndOfARowAsTheTimeOfItsFailure) {
+    EXPECT_TRUE(ends_with(checked("client,op,key,value,start,end,outcome\n1,put,x,a,1,3,ok\n"
+                                  "1,put,x,b,11,27,fail\n2,get,x,b,31,42,ok\n"),
+                          3, {"was recorded as failed at 27"}));
+}
+
 TEST(ExplanationOfAHistory, NamesTheWriteThatWasRecordedAsFailed) {
     EXPECT_TRUE(
         ends_with(checked(edn_write("1") + edn_failure("write", "638") + edn_read("638")), 3,
