@@ -52,7 +52,7 @@ inline constexpr auto step_rows = [] {
          .instead = "write 'after write' in place of 'during stall'", .needs_no_declaration = true},
         {"pause"}, {"resume"}, {"wipe"}, {"backup"}, {"restore"},
         {"clock_step"}, {"clock_drift"}, {"clock_mends"},
-        {"clock_freezes", frozen_clocks, "write 'drift -90%' in place of 'freezes'"},
+        {"clock_freezes", frozen_clocks, "write 'drift -50%' in place of 'freezes'"},
         {"apply_slow"}, {"apply_mends"},
         {"snapshot_fails_once", snapshots, crash_instead},
         {"restore_fails_once", snapshots, crash_instead},
