@@ -165,7 +165,7 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "deterministic simulator and test harness 
 set(CPACK_PACKAGE_DESCRIPTION
   "Whitewater finds bugs in implementations of Raft. It runs a whole cluster in
 one process, on simulated machines, disks, clocks, and networks, and checks
-every step. Every failure can be repeated exactly.
+every step. A seed repeats its run exactly.
 .
 This package contains the program, its scenarios, and the libraries and
 headers for tests in C++. Only those libraries need GCC 16.")

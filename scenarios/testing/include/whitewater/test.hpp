@@ -24,7 +24,7 @@
 // false; use ASSERT_NO_FATAL_FAILURE. Call and assert only on the body's thread. If the Raft lacks
 // what a call needs, the test is skipped.
 //
-// A failed assert(), a segfault, or a hang fails only its test, with a shrunk scenario. A copy of
+// A failed assert(), a segfault, or a hang fails only its test, with a failure folder. A copy of
 // the process, which simulate() has forked, then goes on with the other tests. If the process had
 // threads, which a copy lacks, the program starts again instead.
 //

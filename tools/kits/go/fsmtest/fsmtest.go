@@ -25,11 +25,11 @@
 //
 // # Time
 //
-// An FSM must take the time from the entry's AppendedAt, or from its command. That stamp can go
-// backward when the term changes. The reference's wall clock follows the stamps, which begin in
-// 2030, but the twins live in 2000 and in 2200. So an FSM fails if its state or its answers depend
-// on [time.Now] or on a timer. It may still log the time, and run tickers. Its clock stands
-// still while it computes, so most durations that it measures are zero.
+// An FSM must take the time from its command, or from the entry's AppendedAt if the log store keeps
+// that. This stamp can go backward when the term changes. The reference's wall clock follows the
+// stamps, which begin in 2030, but the twins live in 2000 and in 2200. So an FSM fails if its state
+// or its answers depend on [time.Now] or on a timer. It may still log the time, and run tickers.
+// Its clock stands still while it computes, so most durations that it measures are zero.
 //
 // Each object lives in its own bubble of [testing/synctest]. Objects must therefore share no
 // channels or timers, and their goroutines must not wait for the network or for signals.
