@@ -208,7 +208,7 @@ CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress) {
     CalmComparison comparison(search, show_progress);
     if (!comparison.try_to_fit_swarm_to_base())
-        return {.summary = "calm runs: none, because slow timers don't suit this Raft"};
+        return {.summary = "calm runs: none, because they don't suit this Raft or these settings"};
     return comparison.run(search.plan().seeds->first, count);
 }
 
