@@ -53,5 +53,8 @@ T or_refuse(Result<T> result) {
     if (!result) throw EarlyExit(result.errors());
     return *std::move(result);
 }
+inline void or_refuse(const Result<void>& result) {
+    if (!result) throw EarlyExit(result.errors());
+}
 
 }  // namespace whitewater::tools
