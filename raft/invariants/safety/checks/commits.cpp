@@ -65,10 +65,12 @@ void CommitChecker::quorum_recount_of_acknowledgements(const ObservedServer& s, 
     // n1 commits an entry that needs the copy of n2, but no acknowledgement has ever had an index.
     // They all look like replies to heartbeats, so persisted_before_sent can't see an early one.
     // With only two voters, the entry doesn't need that copy, so the commit proves nothing.
+    // Nor does it if no follower has the entry, because then none had anything to acknowledge.
     const NodeSet leader = NodeSet::of(s.self);
     if (!cluster_.has_acked_entry && entry.index > cluster_.first_entries.index &&
         !cluster_.quorums.is_declared_enough(leader, members) &&
-        !cluster_.quorums.meets_every_election(leader, members))
+        !cluster_.quorums.meets_every_election(leader, members) &&
+        !cluster_.durable_holders(entry, members.voters() - leader).is_empty())
         ledger_.findings.skip_without(Evidence::ack_indexes);
     facts.add(
         {{FindingFact::declared_quorum, cluster_.quorums.is_declared_enough(holders, members)},
