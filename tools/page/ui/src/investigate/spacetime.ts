@@ -118,7 +118,7 @@ interface Stretch extends Extent {
   value: number;
 }
 
-// What lasts until the last event reaches the end of the axis.
+// A span that ends with the last event extends to the end of the axis.
 function extentOf(picture: Picture, from: Seq, to: Seq): Extent {
   const { layout, model: { axis, run } } = picture;
   return { x1: xOf(picture, from), x2: to === run.last ? layout.x(axis.total) : xOf(picture, to) };
